@@ -535,6 +535,7 @@ public final class CompatibilityTable {
             constant("store/ConsumeQueue", "CQ_STORE_UNIT_SIZE", ConsumeQueue.CQ_STORE_UNIT_SIZE),
             constant("store/ConsumeQueue", "MSG_TAG_OFFSET_INDEX", ConsumeQueue.MSG_TAG_OFFSET_INDEX),
             constant("store/queue/BatchConsumeQueue", "CQ_STORE_UNIT_SIZE", BatchConsumeQueue.CQ_STORE_UNIT_SIZE),
+            constant("store/queue/BatchConsumeQueue", "MSG_BASE_OFFSET_INDEX", BatchConsumeQueue.MSG_BASE_OFFSET_INDEX),
             constant("store/queue/BatchConsumeQueue", "MSG_BATCH_SIZE_INDEX", BatchConsumeQueue.MSG_BATCH_SIZE_INDEX),
             constant(HA_CONNECTION, "HANDSHAKE_HEADER_SIZE", AutoSwitchHAConnection.HANDSHAKE_HEADER_SIZE),
             constant(HA_CLIENT, "HANDSHAKE_HEADER_SIZE", AutoSwitchHAClient.HANDSHAKE_HEADER_SIZE),

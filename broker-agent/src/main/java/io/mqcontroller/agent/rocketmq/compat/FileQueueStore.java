@@ -36,6 +36,9 @@ public final class FileQueueStore extends ConsumeQueueStore {
     /** The queues whose minimum offset a truncation may have invalidated. */
     private final Set<ConsumeQueueInterface> truncated = ConcurrentHashMap.newKeySet();
 
+    /** Null once the store is loaded. */
+    private volatile Runnable recovery;
+
     private FileQueueStore(DefaultMessageStore store) {
         super(store);
         this.store = store;
@@ -46,6 +49,16 @@ public final class FileQueueStore extends ConsumeQueueStore {
         if (store.getQueueStore() instanceof ConsumeQueueStore) {
             HiddenAccess.set(Hidden.QUEUE_STORE, store, new FileQueueStore(store));
         }
+    }
+
+    /** Keeps RocketMQ's recovery from appending to the queues and from truncating them, and runs this when it has found the log's end. */
+    public void recoverWith(Runnable replacement) {
+        recovery = replacement;
+    }
+
+    /** Whether the queues take no entries yet, because of {@link #recoverWith}. */
+    public static boolean awaitsRecovery(DefaultMessageStore store) {
+        return store.getQueueStore() instanceof FileQueueStore files && files.recovery != null;
     }
 
     @Override
@@ -105,6 +118,9 @@ public final class FileQueueStore extends ConsumeQueueStore {
 
     @Override
     public void putMessagePositionInfoWrapper(DispatchRequest entry) {
+        if (recovery != null) {
+            return;
+        }
         if (findOrCreateConsumeQueue(entry.getTopic(), entry.getQueueId()) instanceof ConsumeQueue queue
                 && queue.getMaxPhysicOffset() < 0
                 && store.getRunningFlags().isCQWriteable()) {
@@ -147,6 +163,9 @@ public final class FileQueueStore extends ConsumeQueueStore {
 
     @Override
     public void truncateDirty(long position) {
+        if (recovery != null) {
+            return;
+        }
         if (store.isShutdown()) {
             super.truncateDirty(position);
             return;
@@ -172,7 +191,7 @@ public final class FileQueueStore extends ConsumeQueueStore {
     }
 
     /** Removes the entries from this offset on. The entry before it must be readable. */
-    static void keep(ConsumeQueue queue, long end) {
+    private static void keep(ConsumeQueue queue, long end) {
         CqUnit last = queue.get(end - 1);
         MappedFileQueue files = StoreInternals.filesOf(queue).orElseThrow();
         long bytes = end * ConsumeQueue.CQ_STORE_UNIT_SIZE;
@@ -198,9 +217,18 @@ public final class FileQueueStore extends ConsumeQueueStore {
         // In a running store, the dispatcher may be about to write a file's first entry.
         if (store.isShutdown()) {
             deleteEmptyLastFiles();
+            runRecovery();
             recoverOffsetsFromQueues(logBegin);
         } else {
             super.recoverOffsetTable(logBegin);
+        }
+    }
+
+    private void runRecovery() {
+        Runnable pending = recovery;
+        recovery = null;
+        if (pending != null) {
+            pending.run();
         }
     }
 

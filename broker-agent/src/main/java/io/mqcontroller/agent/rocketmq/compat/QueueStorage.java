@@ -6,7 +6,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.apache.rocketmq.common.UtilAll;
-import org.apache.rocketmq.store.ConsumeQueue;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.DispatchRequest;
 import org.apache.rocketmq.store.MappedFileQueue;
@@ -63,15 +62,6 @@ public record QueueStorage(DefaultMessageStore store) {
         return queues.stream()
                 .flatMap(queue -> StoreInternals.filesOf(queue).stream())
                 .toList();
-    }
-
-    /** Removes the entries of a simple queue from this offset on, and returns its files. The entry before it must be readable. */
-    public MappedFileQueue keep(ConsumeQueue queue, long end) throws IOException {
-        MappedFileQueue files = StoreInternals.filesOf(queue).orElseThrow();
-        DroppedFiles dropped = DroppedFiles.watch(List.of(files));
-        FileQueueStore.keep(queue, end);
-        dropped.delete();
-        return files;
     }
 
     /** Enters all queues into the store's table. A store in RocksDB enters a queue only when it is used. */

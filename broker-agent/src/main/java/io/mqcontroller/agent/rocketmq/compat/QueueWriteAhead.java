@@ -30,7 +30,7 @@ public final class QueueWriteAhead implements CommitLogDispatcher {
 
     private final DefaultMessageStore store;
 
-    private QueueWriteAhead(DefaultMessageStore store) {
+    public QueueWriteAhead(DefaultMessageStore store) {
         this.store = store;
     }
 
@@ -42,6 +42,7 @@ public final class QueueWriteAhead implements CommitLogDispatcher {
     @Override
     public void dispatch(DispatchRequest message) {
         if (getsEntry(message)
+                && !FileQueueStore.awaitsRecovery(store)
                 && (EVERY_ENTRY || beginsPage(message))
                 && store.findConsumeQueue(message.getTopic(), message.getQueueId()) instanceof ConsumeQueue queue
                 && isNextIn(queue, message)) {

@@ -7,9 +7,9 @@ import org.apache.rocketmq.store.DispatchRequest;
 import org.rocksdb.RocksDBException;
 
 /**
- * Puts the message into its queue that RocketMQ skips when it loads a store after an orderly stop. Queues end at the confirm offset
- * then. RocketMQ adds the messages that begin behind it, but not the one that begins at it, and a queue takes no message after a later
- * one: no consumer would ever get that message from this replica.
+ * Dispatches the message that RocketMQ skips when it loads a store after a graceful stop. Dispatching had ended at the confirm offset
+ * then. RocketMQ continues with the messages that begin after it, but not with the one that begins at it. A compaction log would get a
+ * gap, as would the queues of a store that combines files and RocksDB, which the agent does not replay.
  */
 public final class SkippedMessageDispatcher implements CommitLogDispatcher {
     private final DefaultMessageStore store;

@@ -32,7 +32,7 @@ record DispatchStart(DefaultMessageStore store, StoreQueues queues) {
         }
         boolean crashed = Files.exists(Path.of(
                 StorePathConfigHelper.getAbortFile(store.getMessageStoreConfig().getStorePathRootDir())));
-        long complete = Math.min(endOfQueues(), crashed ? firstFileAtRisk() : logEnd);
+        long complete = Math.min(endOfQueues(), crashed ? firstFileAtRisk(store) : logEnd);
         if (complete > store.getConfirmOffset()) {
             store.setConfirmOffset(complete);
         }
@@ -56,7 +56,7 @@ record DispatchStart(DefaultMessageStore store, StoreQueues queues) {
     }
 
     /** The file from which RocketMQ's own recovery would dispatch again: the last one that began before the queues were synced. */
-    private long firstFileAtRisk() {
+    static long firstFileAtRisk(DefaultMessageStore store) {
         LogRanges log = new LogRanges(store);
         long syncedWallMs = store.getStoreCheckpoint().getLogicsMsgTimestamp() - CHECKPOINT_MARGIN_MS;
         long file = log.end() - log.end() % log.fileSize();

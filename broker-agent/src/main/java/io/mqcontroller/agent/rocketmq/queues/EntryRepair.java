@@ -1,7 +1,6 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
 import java.io.IOException;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.rocketmq.common.topic.TopicValidator;
@@ -38,11 +37,11 @@ final class EntryRepair {
         return id.topic().equals(TopicValidator.RMQ_SYS_SCHEDULE_TOPIC);
     }
 
-    /** Corrects the entries of this message. A lost page has zeros in their place, or the entries of messages that an earlier crash lost. */
-    void correct(DispatchRequest message) throws IOException {
-        for (Map.Entry<QueueId, QueueEntry> entry : queues.entriesOf(message).entrySet()) {
-            correct(entry.getKey(), entry.getValue(), message.getStoreTimestamp());
-        }
+    /** Whether the queue has this entry of a message, in every field. */
+    boolean has(QueueId id, QueueEntry derived, long storedAtWallMs) {
+        ConsumeQueueInterface queue = queues.listed(id);
+        return derived.offset() < StoreQueues.end(queue)
+                && matches(id, queue.get(derived.offset()), derived, storedAtWallMs);
     }
 
     /** Corrects the entry at this offset, if the message at this position belongs there. Returns whether it has changed. */
@@ -103,24 +102,22 @@ final class EntryRepair {
     }
 
     private boolean isPlaceOf(QueueId id, QueueEntry derived, QueueFiles.Slot slot) {
-        if (slot.position() == derived.position()) {
-            return !isPadding(slot);
-        }
         // RocketMQ keeps the position of the last entry in memory too. If that is wrong as well, the entry has to be
         // appended again.
         ConsumeQueueInterface queue = queues.listed(id);
         boolean rightInMemory =
                 queue.getMaxPhysicOffset() == derived.position() + (queue instanceof ConsumeQueue ? derived.size() : 0);
-        return (derived.nextOffset() < StoreQueues.end(queue) || rightInMemory) && hasWrongPosition(id, derived, slot);
+        return (slot.position() == derived.position() || derived.nextOffset() < StoreQueues.end(queue) || rightInMemory)
+                && isMeantFor(id, derived, slot);
     }
 
     /** False for padding, and for another message with this offset: the queue may have been deleted and created again. */
-    boolean hasWrongPosition(QueueId id, QueueEntry derived, QueueFiles.Slot slot) {
-        return slot.position() != derived.position()
-                && !isPadding(slot)
-                && queues.derivedAt(id, slot.position())
-                        .filter(other -> other.offset() == derived.offset())
-                        .isEmpty();
+    boolean isMeantFor(QueueId id, QueueEntry derived, QueueFiles.Slot slot) {
+        return !isPadding(slot)
+                && (slot.position() == derived.position()
+                        || queues.derivedAt(id, slot.position())
+                                .filter(other -> other.offset() == derived.offset())
+                                .isEmpty());
     }
 
     private boolean isPadding(QueueFiles.Slot slot) {

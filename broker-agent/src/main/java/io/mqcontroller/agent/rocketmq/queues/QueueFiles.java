@@ -1,6 +1,8 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
+import io.mqcontroller.agent.rocketmq.compat.DroppedFiles;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
+import io.mqcontroller.agent.rocketmq.log.LogEraser;
 import io.mqcontroller.proto.files.FileSync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -25,6 +27,11 @@ record QueueFiles(ConsumeQueueInterface queue, MappedFileQueue files) {
         private static Slot read(MappedFile file, int at) {
             ByteBuffer bytes = file.sliceByteBuffer().position(at);
             return new Slot(file, at, bytes.getLong(), bytes.getInt(), bytes.getLong());
+        }
+
+        /** The number of bytes before it in the queue. */
+        private long index() {
+            return file.getFileFromOffset() + at;
         }
 
         /** Uses the channel, because the mapping may be read-only. */
@@ -72,10 +79,33 @@ record QueueFiles(ConsumeQueueInterface queue, MappedFileQueue files) {
         return slotAt(files.getMaxOffset() - back * queue.getUnitSize());
     }
 
-    /** Removes the last entry, also from what RocketMQ keeps in memory. For a store that is starting. */
-    void dropLast() throws IOException {
-        fromEnd(1).orElseThrow().overwrite(0, 0, 0);
-        queue.recover();
+    long queueOffsetOf(Slot slot) {
+        return queue instanceof BatchConsumeQueue
+                ? slot.file().sliceByteBuffer().getLong(slot.at() + BatchConsumeQueue.MSG_BASE_OFFSET_INDEX)
+                : slot.index() / queue.getUnitSize();
+    }
+
+    boolean beginsWith(Slot slot) {
+        return slot.index() == files.getMinOffset();
+    }
+
+    /** Durably removes this entry and all later ones, also from what RocketMQ keeps in memory. For a starting store; an entry must remain. */
+    void truncateAt(Slot slot) throws IOException {
+        DroppedFiles dropped = DroppedFiles.watch(List.of(files));
+        files.truncateDirtyFiles(slot.index());
+        if (slot.at() == 0) {
+            files.deleteLastMappedFile();
+        }
+        dropped.delete();
+        LogEraser.eraseBehindQueue(files);
+        if (queue instanceof ConsumeQueue simple) {
+            // Its recover() would also shorten the bitmaps, without erasing them.
+            Slot last = fromEnd(1).orElseThrow();
+            simple.setMaxPhysicOffset(last.position() + last.size());
+            files.setFlushedWhere(Math.min(files.getFlushedWhere(), slot.index()));
+        } else {
+            queue.recover();
+        }
     }
 
     /** Whether this entry {@linkplain #fromEnd from the end} points before its predecessor. */

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
@@ -30,8 +29,7 @@ final class QueueMaintenance {
     private final QueueRebuild rebuild;
     private final QueueCheckpointWriter checkpoints;
     private final EntryRepair entries;
-    private final UnsyncedEntries unsynced;
-    private long syncedAtStart;
+    private final QueueReplay replay;
     private volatile boolean postponed;
     private boolean recovered;
     private boolean opened;
@@ -48,11 +46,11 @@ final class QueueMaintenance {
         entries = new EntryRepair(store, queues);
         checkpoints = new QueueCheckpointWriter(store, queues, dispatcher);
         rebuild = new QueueRebuild(store, queues, dispatcher, checkpoints::onRebuilt);
-        unsynced = new UnsyncedEntries(store, queues, entries, checkpoints.file());
+        replay = QueueReplay.addTo(store, queues, dispatcher, checkpoints.file());
     }
 
-    UnsyncedEntries unsynced() {
-        return unsynced;
+    QueueReplay replay() {
+        return replay;
     }
 
     long rebuildSteps() {
@@ -94,9 +92,7 @@ final class QueueMaintenance {
         Map<QueueId, RebuildPlan.Replay> damaged = new HashMap<>();
         dispatcher.whilePaused(() -> {
             QueueRecovery recovery = new QueueRecovery(store, queues);
-            Optional<QueueCheckpoint> checkpoint = recovery.readCheckpoint(checkpoints.file());
-            syncedAtStart = unsynced.finish(checkpoint);
-            damaged.putAll(recovery.repairTails(checkpoint));
+            damaged.putAll(recovery.findDamaged(recovery.readCheckpoint(checkpoints.file())));
         });
         if (!damaged.isEmpty()) {
             try {
@@ -108,7 +104,7 @@ final class QueueMaintenance {
         // The recovery may have truncated the queues.
         new QueueStorage(store).flushDatabase();
         recovered = true;
-        checkpoints.start(syncedAtStart);
+        checkpoints.start(replay.syncedUntil());
     }
 
     /** Corrects an entry of a master from its commit log. */

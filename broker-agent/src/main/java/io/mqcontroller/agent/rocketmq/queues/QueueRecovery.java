@@ -36,11 +36,11 @@ record QueueRecovery(DefaultMessageStore store, StoreQueues queues) {
         return checkpoint;
     }
 
-    /** Returns the queues that need a rebuild, after it has repaired those that lack only their end. */
-    Map<QueueId, RebuildPlan.Replay> repairTails(Optional<QueueCheckpoint> checkpoint) throws IOException {
+    /** Returns the queues that need a rebuild. */
+    Map<QueueId, RebuildPlan.Replay> findDamaged(Optional<QueueCheckpoint> checkpoint) throws IOException {
         Map<QueueId, RebuildPlan.Replay> damaged = new HashMap<>();
         if (checkpoint.isPresent()) {
-            damaged.putAll(findDamagedAfterTailRepair(checkpoint.get()));
+            damaged.putAll(contradicting(checkpoint.get()));
         } else {
             // A failover under an older release may have undone a deletion.
             queues.all().stream().filter(this::hasDeletedMessages).forEach(id -> queues.deletions()
@@ -53,20 +53,7 @@ record QueueRecovery(DefaultMessageStore store, StoreQueues queues) {
         return damaged;
     }
 
-    private Map<QueueId, RebuildPlan.Replay> findDamagedAfterTailRepair(QueueCheckpoint checkpoint) throws IOException {
-        Map<QueueId, RebuildPlan.Replay> damaged = findDamaged(checkpoint);
-        if (damaged.isEmpty()) {
-            return damaged;
-        }
-        LOG.warn(
-                "agent: {} is missing or corrupt; restoring {} queues from the commit log",
-                damaged.keySet().iterator().next(),
-                damaged.size());
-        new QueueTailRepair(store, queues).run(damaged.keySet(), checkpoint);
-        return findDamaged(checkpoint);
-    }
-
-    private Map<QueueId, RebuildPlan.Replay> findDamaged(QueueCheckpoint checkpoint) throws IOException {
+    private Map<QueueId, RebuildPlan.Replay> contradicting(QueueCheckpoint checkpoint) throws IOException {
         Set<QueueId> damaged = new HashSet<>(checkpoint.states().keySet());
         damaged.addAll(queues.all());
         damaged.removeIf(id -> isIntact(id, expected(id, checkpoint), checkpoint.asOf()));
@@ -76,6 +63,12 @@ record QueueRecovery(DefaultMessageStore store, StoreQueues queues) {
                         damaged.add(id);
                     }
                 }));
+        if (!damaged.isEmpty()) {
+            LOG.warn(
+                    "agent: {} is missing or corrupt; restoring {} queues from the commit log",
+                    damaged.iterator().next(),
+                    damaged.size());
+        }
         return damaged.stream().collect(Collectors.toMap(id -> id, id -> replay(id, checkpoint)));
     }
 
@@ -113,7 +106,7 @@ record QueueRecovery(DefaultMessageStore store, StoreQueues queues) {
                 && has(id, expected.end() - 1, expected.lastPosition());
     }
 
-    /** Entries of lost messages can survive behind a lost page. RocketMQ finds them again when the queue has grown up to them. */
+    /** Whether the last entry is that of a lost message. {@link QueueReplay} removes those only from queues in files. */
     private boolean endsInResidue(QueueId id, QueueState own) {
         return own.lastPosition() != QueueState.NO_POSITION
                 && queues.derivedAt(id, own.lastPosition())

@@ -51,14 +51,7 @@ final class QueueStartDispatcher implements CommitLogDispatcher {
         Map<QueueId, QueueEntry> entries = queues.entriesOf(message);
         try {
             for (Map.Entry<QueueId, QueueEntry> entry : entries.entrySet()) {
-                if (store.isShutdown()) {
-                    deleteIfTorn(entry.getKey(), entry.getValue());
-                }
-                if (entry.getValue().offset() == 0 || StoreQueues.end(queues.find(entry.getKey())) == 0) {
-                    prepare(entry.getKey(), entry.getValue());
-                } else {
-                    queues.awaken(entry.getKey(), entry.getValue());
-                }
+                prepareFor(entry.getKey(), entry.getValue());
             }
         } catch (IOException e) {
             LOG.warn("agent: a queue could not be prepared for the message at " + message.getCommitLogOffset(), e);
@@ -69,20 +62,12 @@ final class QueueStartDispatcher implements CommitLogDispatcher {
         }
     }
 
-    /**
-     * A batch queue accepts any offset, so a recovery would continue a torn one after a gap, which no check of its two ends finds. A queue
-     * that lacks its beginning is rebuilt, also after another crash.
-     */
-    private void deleteIfTorn(QueueId id, QueueEntry next) throws IOException {
-        ConsumeQueueInterface queue = queues.find(id);
-        long end = StoreQueues.end(queue);
-        if (StoreQueues.isBatch(queue) && end > 0 && end < next.offset() && StoreQueues.endsBefore(queue, next)) {
-            LOG.warn(
-                    "agent: {} lacks the offsets from {} to {}, and is removed for a rebuild",
-                    id,
-                    end,
-                    next.offset() - 1);
-            queues.delete(id);
+    /** Makes the queue ready for this entry, which may be its first. */
+    void prepareFor(QueueId id, QueueEntry entry) throws IOException {
+        if (entry.offset() == 0 || StoreQueues.end(queues.find(id)) == 0) {
+            prepare(id, entry);
+        } else {
+            queues.awaken(id, entry);
         }
     }
 

@@ -113,8 +113,9 @@ public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatc
     public void dispatch(DispatchRequest message) throws RocksDBException {
         if (supported) {
             gap.beforeDispatch(message);
-            maintenance.unsynced().beforeDispatch(message);
-            dispatcher.dispatch(message);
+            if (!maintenance.replay().defers(message)) {
+                dispatcher.dispatch(message);
+            }
         }
     }
 

@@ -5,7 +5,6 @@ import io.mqcontroller.agent.rocketmq.compat.FileQueueStore;
 import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
 import io.mqcontroller.agent.rocketmq.compat.QuietQueue;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
-import io.mqcontroller.agent.rocketmq.log.LogEraser;
 import io.mqcontroller.agent.store.Deletions;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -327,18 +326,6 @@ final class StoreQueues {
     }
 
     void onOverwritten(ConsumeQueueInterface queue) {
-        ends.forget(queue);
-    }
-
-    /** Whether {@link #keep} can shorten the queue. */
-    boolean isSimpleInFiles(QueueId id) {
-        return listed(id) instanceof ConsumeQueue;
-    }
-
-    /** Removes the entries from this offset on. The entry before it must be intact. */
-    void keep(QueueId id, long end) throws IOException {
-        ConsumeQueue queue = (ConsumeQueue) listed(id);
-        LogEraser.eraseBehindQueue(storage.keep(queue, end));
         ends.forget(queue);
     }
 

@@ -1,12 +1,19 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.rocketmq.store.ConsumeQueue;
+import org.apache.rocketmq.store.queue.BatchConsumeQueue;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,6 +44,66 @@ class CrashRecoveryTest extends StoreScenario {
             replica.lead(epoch, Set.of(1L));
             messages.assertFoundByKeyIn(replica);
         }
+    }
+
+    /** The timer and the delay levels compare their positions with the queues right after the load. */
+    @Test
+    void entriesBeyondTheConfirmOffsetSurviveAKillAndALaterPowerCut() throws Exception {
+        StoreReplica replica = master();
+        AtomicLong loadedEntries = new AtomicLong();
+        AtomicLong unconfirmedBytes = new AtomicLong();
+        replica.afterLoad(store -> {
+            loadedEntries.set(store.getMaxOffsetInQueue("a", 0));
+            unconfirmedBytes.set(store.getMaxPhyOffset() - store.getConfirmOffset());
+        });
+        messages.send(replica, "a", 10, 10);
+        TaggedMessages.awaitDispatch(replica);
+        replica.queues().checkpoint();
+        Path checkpoint = folder.resolve("checkpoint");
+        byte[] tenConfirmed = Files.readAllBytes(checkpoint);
+        messages.send(replica, "a", 10, 10);
+        TaggedMessages.awaitDispatch(replica);
+        replica.kill();
+        Files.write(checkpoint, tenConfirmed);
+
+        replica.restart(true);
+
+        assertEquals(20, loadedEntries.get());
+        assertTrue(unconfirmedBytes.get() > 0);
+        replica.kill();
+        Files.write(checkpoint, tenConfirmed);
+        Path queue = folder.resolve("consumequeue/a/0").resolve("0".repeat(20));
+        byte[] entries = Files.readAllBytes(queue);
+        Arrays.fill(entries, 15 * ConsumeQueue.CQ_STORE_UNIT_SIZE, entries.length, (byte) 0);
+        Files.write(queue, entries);
+
+        replica.restart(true);
+
+        assertEquals(20, loadedEntries.get());
+        assertEquals(0, replica.queues().rebuildSteps());
+        replica.lead(2, Set.of(1L));
+        messages.assertConsumedFrom(replica);
+    }
+
+    @Test
+    void aBatchQueueThatLacksSyncedEntriesAtItsEndNeedsNoRebuild() throws Exception {
+        StoreReplica replica = master();
+        TaggedMessages.createTopics(replica, List.of(TaggedMessages.BATCHES));
+        messages.send(replica, TaggedMessages.BATCHES, 10, 10);
+        // RocketMQ's own recovery reads only the last files of the log.
+        messages.send(replica, "a", 30, StoreReplica.FILE_BYTES / 2);
+        TaggedMessages.awaitDispatch(replica);
+        replica.close();
+        Path queue = folder.resolve("batchconsumequeue/batches/0").resolve("0".repeat(20));
+        try (RandomAccessFile file = new RandomAccessFile(queue.toFile(), "rw")) {
+            file.seek(5 * BatchConsumeQueue.CQ_STORE_UNIT_SIZE);
+            file.write(new byte[5 * BatchConsumeQueue.CQ_STORE_UNIT_SIZE]);
+        }
+
+        replica.restart(false);
+
+        assertEquals(0, replica.queues().rebuildSteps());
+        messages.assertConsumedFrom(replica);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.replication;
 
 import io.mqcontroller.aged.AgedStore;
 import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
+import io.mqcontroller.agent.store.CheckedBlocks;
 import io.mqcontroller.proto.config.BrokerState;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,17 +11,21 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.store.ConsumeQueue;
 import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.StoreCheckpoint;
 import org.apache.rocketmq.store.queue.BatchConsumeQueue;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -42,6 +47,22 @@ class LostPagesTest extends StoreScenario {
     /** Messages of similar sizes let the entry of a lost message point at another message. */
     private boolean similarSizes;
 
+    /** What else precedes each power cut. */
+    enum History {
+        NOTHING,
+        /** A topic is deleted and created again after the last sync. */
+        DELETION,
+        /** A queue gets no message between the last sync and the last checkpoint. */
+        IDLE_QUEUE,
+        /** The checkpoint of the queues does not say how far they were synced. */
+        CHECKPOINT_OF_0_5_0,
+        NO_CHECKPOINT;
+
+        boolean lacksSyncedPoint() {
+            return this == CHECKPOINT_OF_0_5_0 || this == NO_CHECKPOINT;
+        }
+    }
+
     static LongStream seeds() {
         long first = Long.getLong("seed", 0);
         return LongStream.range(first, first + Long.getLong("powerCuts", 2));
@@ -50,6 +71,17 @@ class LostPagesTest extends StoreScenario {
     @ParameterizedTest(name = "-Dseed={0}")
     @MethodSource("seeds")
     void consumersGetEveryMessageOfTheLog(long seed) throws Exception {
+        cutPowerRepeatedly(seed, History.values()[Math.floorMod(seed / 4, History.values().length)]);
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NOTHING")
+    void consumersGetEveryMessageAfterAnyHistory(History history) throws Exception {
+        // This seed has filter bitmaps, and loses pages of them.
+        cutPowerRepeatedly(19, history);
+    }
+
+    private void cutPowerRepeatedly(long seed, History history) throws Exception {
         Random random = new Random(seed);
         // Seeds 0 and 1, the default, cover both values of each option. Four consecutive seeds cover all combinations.
         similarSizes = seed % 4 == 1 || seed % 4 == 2;
@@ -60,6 +92,12 @@ class LostPagesTest extends StoreScenario {
             config.setMapperFileSizeBatchConsumeQueue(200 * BatchConsumeQueue.CQ_STORE_UNIT_SIZE);
             config.setMaxIndexNum(10_000);
             config.setFlushIntervalConsumeQueue(Integer.MAX_VALUE);
+            if (history.lacksSyncedPoint()) {
+                // RocketMQ's limit stands for gigabytes, but these files are small. Older releases have none.
+                Properties keys = new Properties();
+                keys.setProperty("commitLogRecoverMaxNum", "1000");
+                MixAll.properties2Object(keys, config);
+            }
         });
         TaggedMessages.createTopics(replica, TOPICS);
         AgedStore aged = StoreReplica.aged(seed);
@@ -70,11 +108,17 @@ class LostPagesTest extends StoreScenario {
             send(replica, random);
             syncQueues(replica.store());
             for (int i = 0; i < 6; i++) {
-                send(replica, random);
+                if (history == History.DELETION && i == 3) {
+                    delete(replica, TOPICS.get(epoch % TOPICS.size()));
+                }
+                send(replica, random, history == History.IDLE_QUEUE ? TOPICS.subList(1, 3) : TOPICS);
             }
             replica.queues().checkpoint();
             send(replica, random);
             cutPower(replica, random);
+            if (history.lacksSyncedPoint()) {
+                forgetSyncedPoint(history);
+            }
 
             replica.restart(true);
             replica.lead(epoch, Set.of(1L));
@@ -88,12 +132,39 @@ class LostPagesTest extends StoreScenario {
     }
 
     private void send(StoreReplica replica, Random random) throws IOException {
-        for (String topic : TOPICS) {
+        send(replica, random, TOPICS);
+    }
+
+    private void send(StoreReplica replica, Random random, List<String> topics) throws IOException {
+        for (String topic : topics) {
             // With large messages, the unsynced entries reach back further than RocketMQ's recovery.
             messages.send(replica, topic, random.nextInt(40), similarSizes ? 2_000 : 1 + random.nextInt(4_000));
         }
         TaggedMessages.awaitDispatch(replica);
         versions.add(derivedFiles());
+    }
+
+    private void delete(StoreReplica replica, String topic) {
+        replica.store().deleteTopics(Set.of(topic));
+        messages.forget(topic);
+        // New files have none of the old pages.
+        versions.forEach(files ->
+                files.keySet().removeIf(file -> file.getParent().getParent().endsWith(topic)));
+    }
+
+    private void forgetSyncedPoint(History history) throws IOException {
+        Path file = folder.resolve("queueCheckpoint");
+        if (history == History.NO_CHECKPOINT) {
+            Files.delete(file);
+        } else {
+            byte[] blocks = Files.readAllBytes(file);
+            int lastBlockBytes = CheckedBlocks.encode(1, out -> out.writeLong(0)).length;
+            Files.write(file, Arrays.copyOf(blocks, blocks.length - lastBlockBytes));
+        }
+        // Only RocketMQ's checkpoint remains, which some releases advance without a sync.
+        StoreCheckpoint stock = new StoreCheckpoint(folder.resolve("checkpoint").toString());
+        stock.setLogicsMsgTimestamp(0);
+        stock.shutdown();
     }
 
     private void syncQueues(DefaultMessageStore store) throws IOException {

@@ -68,6 +68,11 @@ final class TaggedMessages {
         sent.removeIf(message -> message.position() >= position);
     }
 
+    /** The topic was deleted. */
+    void forget(String topic) {
+        sent.removeIf(message -> message.topic().equals(topic));
+    }
+
     static void awaitDispatch(StoreReplica replica) {
         StoreReplica.within(replica + " has dispatched its log")
                 .pollInterval(Duration.ofMillis(2))

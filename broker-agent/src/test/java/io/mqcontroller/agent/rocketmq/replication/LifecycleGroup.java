@@ -310,6 +310,7 @@ final class LifecycleGroup implements AutoCloseable {
         if (queue.equals(StoreServices.TIMED)) {
             all.put(TimerMessageStore.TIMER_OUT_MS, Long.toString(dueWallMs));
             all.put(MessageConst.PROPERTY_REAL_TOPIC, FILLER.topic());
+            all.put(MessageConst.PROPERTY_REAL_QUEUE_ID, Integer.toString(FILLER.number()));
         }
         MessageExtBrokerInner message = StoreReplica.message(body, all);
         message.setTopic(queue.topic());

@@ -20,12 +20,12 @@ final class DeliveredMarks {
 
     /** The messages up to {@code lastMessage} with slots before {@code readMs} have their deliveries before {@code logEnd}. */
     private record Mark(long lastMessage, long readMs, long logEnd) {
-        boolean covers(long logOffset, long slotMs) {
-            return logOffset <= lastMessage && slotMs < readMs;
+        boolean covers(long logPosition, long slotMs) {
+            return logPosition <= lastMessage && slotMs < readMs;
         }
     }
 
-    /** @param lastMessage the commit log offset of the last message that was scheduled when the timer had read up to this time */
+    /** @param lastMessage the log position of the last message that was scheduled when the timer had read up to this time */
     synchronized void add(long lastMessage, long readMs, long logEnd) {
         // During a truncation the log is already shorter than the checkpoint needs.
         highestLogEnd = Math.max(highestLogEnd, logEnd);
@@ -43,7 +43,7 @@ final class DeliveredMarks {
         highestLogEnd = logEnd;
     }
 
-    synchronized boolean covers(long logOffset, long slotMs) {
-        return marks.stream().anyMatch(mark -> mark.covers(logOffset, slotMs));
+    synchronized boolean covers(long logPosition, long slotMs) {
+        return marks.stream().anyMatch(mark -> mark.covers(logPosition, slotMs));
     }
 }

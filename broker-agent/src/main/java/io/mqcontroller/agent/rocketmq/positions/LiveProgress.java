@@ -28,41 +28,41 @@ record LiveProgress(BrokerController broker) {
             List.of(Kind.HALF_MESSAGES, Kind.TRANSACTION_OUTCOMES, Kind.POP_REVIVAL);
 
     Progress read() {
-        Map<Key, Long> positions = readOffsets();
+        Map<Key, Long> values = readOffsets();
         if (broker.getTimerMessageStore() != null) {
-            positions.put(new Key(Kind.TIMER_READ_TIME, 0), checkpoint().getLastReadTimeMs());
-            positions.put(new Key(Kind.TIMER_QUEUE, 0), checkpoint().getMasterTimerQueueOffset());
+            values.put(new Key(Kind.TIMER_READ_TIME, 0), checkpoint().getLastReadTimeMs());
+            values.put(new Key(Kind.TIMER_QUEUE, 0), checkpoint().getMasterTimerQueueOffset());
         }
-        return new Progress(positions);
+        return new Progress(values);
     }
 
     /** All positions but the timer's. */
     Map<Key, Long> readOffsets() {
-        Map<Key, Long> positions = new HashMap<>();
+        Map<Key, Long> queueOffsets = new HashMap<>();
         broker.getScheduleMessageService()
                 .getOffsetTable()
-                .forEach((level, offset) -> positions.put(new Key(Kind.DELAY_LEVEL, level), offset));
+                .forEach((level, offset) -> queueOffsets.put(new Key(Kind.DELAY_LEVEL, level), offset));
         for (Kind kind : CONSUMER_OFFSETS) {
             Map<Integer, Long> queues = broker.getConsumerOffsetManager().queryOffset(groupOf(kind), topicOf(kind));
             if (queues != null) {
-                queues.forEach((queue, offset) -> positions.put(new Key(kind, queue), offset));
+                queues.forEach((queue, offset) -> queueOffsets.put(new Key(kind, queue), offset));
             }
         }
-        return positions;
+        return queueOffsets;
     }
 
-    void move(Key key, long position) {
+    void move(Key key, long value) {
         switch (key.kind()) {
             case TIMER_READ_TIME -> {
-                checkpoint().setLastReadTimeMs(position);
+                checkpoint().setLastReadTimeMs(value);
                 broker.getTimerMessageStore().syncLastReadTimeMs();
             }
-            case TIMER_QUEUE -> checkpoint().setMasterTimerQueueOffset(position);
+            case TIMER_QUEUE -> checkpoint().setMasterTimerQueueOffset(value);
             case DELAY_LEVEL ->
-                broker.getScheduleMessageService().getOffsetTable().put(key.number(), position);
+                broker.getScheduleMessageService().getOffsetTable().put(key.number(), value);
             case HALF_MESSAGES, TRANSACTION_OUTCOMES, POP_REVIVAL ->
                 broker.getConsumerOffsetManager()
-                        .commitOffset(CLIENT, groupOf(key.kind()), topicOf(key.kind()), key.number(), position);
+                        .commitOffset(CLIENT, groupOf(key.kind()), topicOf(key.kind()), key.number(), value);
         }
     }
 

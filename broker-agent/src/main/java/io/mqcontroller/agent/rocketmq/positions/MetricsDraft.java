@@ -43,7 +43,7 @@ final class MetricsDraft {
     }
 
     private String readTopic(Entry entry) {
-        return queue.readAt(entry.logOffset(), entry.messageBytes())
+        return queue.readAt(entry.logPosition(), entry.messageBytes())
                 .map(TimerFiles::topicOf)
                 .orElse("");
     }

@@ -60,7 +60,7 @@ final class MissedRolls {
     }
 
     /** @param original is missed again if the copy is truncated; null if its slot was not checked */
-    private record Copy(long logOffset, @Nullable Entry original) {}
+    private record Copy(long logPosition, @Nullable Entry original) {}
 
     MissedRolls(TimerQueue queue, TimerFiles files, TimerSlots slots) {
         this.queue = queue;
@@ -87,7 +87,7 @@ final class MissedRolls {
         for (int i = 0; slotMs < untilMs && i < SLOTS_PER_CHECK && rolls < ROLLS_PER_CHECK; i++) {
             for (Entry entry :
                     files.entriesAt(slotMs).stream().filter(Entry::rolls).toList()) {
-                queue.readAt(entry.logOffset(), entry.messageBytes()).ifPresent(message -> onPassed(entry, message));
+                queue.readAt(entry.logPosition(), entry.messageBytes()).ifPresent(message -> onPassed(entry, message));
                 rolls++;
             }
             slotMs += slots.precisionMs();
@@ -104,7 +104,7 @@ final class MissedRolls {
 
     private synchronized void onPassed(Entry entry, TimerRequest message) {
         Roll roll = Roll.of(message, 1);
-        if (copies.computeIfPresent(roll, (same, copy) -> new Copy(copy.logOffset(), entry)) == null) {
+        if (copies.computeIfPresent(roll, (same, copy) -> new Copy(copy.logPosition(), entry)) == null) {
             missed.put(roll, entry);
         }
     }
@@ -135,15 +135,15 @@ final class MissedRolls {
         }
     }
 
-    /** Forgets the messages that follow this offset of the commit log. */
-    synchronized void forgetAfter(long logOffset) {
+    /** Forgets the messages that follow this log position. */
+    synchronized void forgetAfter(long logPosition) {
         copies.forEach((roll, copy) -> {
-            if (copy.logOffset() > logOffset && copy.original() != null) {
+            if (copy.logPosition() > logPosition && copy.original() != null) {
                 missed.put(roll, copy.original());
             }
         });
-        copies.values().removeIf(copy -> copy.logOffset() > logOffset);
-        missed.values().removeIf(entry -> entry.logOffset() > logOffset);
+        copies.values().removeIf(copy -> copy.logPosition() > logPosition);
+        missed.values().removeIf(entry -> entry.logPosition() > logPosition);
     }
 
     /** The rolls that a master must make up for if it begins to read at this time. */
@@ -163,6 +163,6 @@ final class MissedRolls {
     synchronized Optional<Entry> firstBefore(long timeMs) {
         return missed.values().stream()
                 .filter(entry -> entry.dueMs() < timeMs)
-                .min(Comparator.comparingLong(Entry::offset));
+                .min(Comparator.comparingLong(Entry::timerLogPosition));
     }
 }

@@ -9,14 +9,14 @@ import org.jspecify.annotations.NullMarked;
  * @param untilWallMs when the service will act on it; 0: as soon as it can
  */
 @NullMarked
-record Pending(long logOffset, String cause, long untilWallMs) {
+record Pending(long logPosition, String cause, long untilWallMs) {
     static final Pending NONE = new Pending(Long.MAX_VALUE, "nothing", 0);
 
-    static Pending timed(long logOffset, long untilWallMs) {
-        return new Pending(logOffset, "a timed message", untilWallMs);
+    static Pending timed(long logPosition, long untilWallMs) {
+        return new Pending(logPosition, "a timed message", untilWallMs);
     }
 
     Pending orEarlier(Pending other) {
-        return other.logOffset < logOffset ? other : this;
+        return other.logPosition < logPosition ? other : this;
     }
 }

@@ -12,9 +12,9 @@ final class PendingCursor {
     private static final int BLOCKS_PER_MOVE = 32;
 
     private final TimerFiles files;
-    private long offset;
+    private long timerLogPosition;
 
-    /** The latest slot of the entries before {@link #offset}. */
+    /** The latest slot of the entries before {@link #timerLogPosition}. */
     private long latestPassedMs;
 
     PendingCursor(TimerFiles files) {
@@ -22,7 +22,7 @@ final class PendingCursor {
     }
 
     void onTruncation() {
-        offset = Math.min(offset, files.end());
+        timerLogPosition = Math.min(timerLogPosition, files.end());
     }
 
     /**
@@ -31,21 +31,21 @@ final class PendingCursor {
      */
     Pending moveTo(long timeMs, long logBegin) {
         if (timeMs <= latestPassedMs) {
-            offset = 0;
+            timerLogPosition = 0;
             latestPassedMs = 0;
         }
-        offset = Math.max(offset, files.begin());
+        timerLogPosition = Math.max(timerLogPosition, files.begin());
         for (int block = 0; ; block++) {
-            List<Entry> entries = files.from(offset);
+            List<Entry> entries = files.from(timerLogPosition);
             if (entries.isEmpty()) {
                 return Pending.NONE;
             }
             for (Entry entry : entries) {
-                boolean stored = entry.logOffset() >= logBegin;
+                boolean stored = entry.logPosition() >= logBegin;
                 if ((stored && entry.dueMs() >= timeMs) || block == BLOCKS_PER_MOVE) {
-                    return Pending.timed(entry.logOffset(), entry.dueMs());
+                    return Pending.timed(entry.logPosition(), entry.dueMs());
                 }
-                offset = entry.offset() + TimerLog.UNIT_SIZE;
+                timerLogPosition = entry.timerLogPosition() + TimerLog.UNIT_SIZE;
                 latestPassedMs = stored ? Math.max(latestPassedMs, entry.dueMs()) : latestPassedMs;
             }
         }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Holds the positions of the broker's services at one moment. A lower position repeats messages, and a higher one skips them. */
 @NullMarked
-record Progress(Map<Key, Long> positions) {
+record Progress(Map<Key, Long> values) {
     /** The ordinals are stored. */
     enum Kind {
         TIMER_READ_TIME(Long.MAX_VALUE),
@@ -32,15 +32,15 @@ record Progress(Map<Key, Long> positions) {
     record Key(Kind kind, int number) {}
 
     Progress {
-        positions = Map.copyOf(positions);
+        values = Map.copyOf(values);
     }
 
     /** Returns the limit's value of each position that exceeds it. */
     Map<Key, Long> rewindsTo(Progress limit) {
         Map<Key, Long> rewinds = new HashMap<>();
-        positions.forEach((key, position) -> {
-            long highest = limit.positions.getOrDefault(key, key.kind().initial);
-            if (position > highest) {
+        values.forEach((key, value) -> {
+            long highest = limit.values.getOrDefault(key, key.kind().initial);
+            if (value > highest) {
                 rewinds.put(key, highest);
             }
         });
@@ -48,19 +48,19 @@ record Progress(Map<Key, Long> positions) {
     }
 
     static Progress read(DataInput in) throws IOException {
-        Map<Key, Long> positions = new HashMap<>();
+        Map<Key, Long> values = new HashMap<>();
         for (int left = in.readInt(); left > 0; left--) {
-            positions.put(new Key(Kind.values()[in.readUnsignedByte()], in.readInt()), in.readLong());
+            values.put(new Key(Kind.values()[in.readUnsignedByte()], in.readInt()), in.readLong());
         }
-        return new Progress(positions);
+        return new Progress(values);
     }
 
     void write(DataOutput out) throws IOException {
-        out.writeInt(positions.size());
-        for (Map.Entry<Key, Long> position : positions.entrySet()) {
-            out.writeByte(position.getKey().kind().ordinal());
-            out.writeInt(position.getKey().number());
-            out.writeLong(position.getValue());
+        out.writeInt(values.size());
+        for (Map.Entry<Key, Long> value : values.entrySet()) {
+            out.writeByte(value.getKey().kind().ordinal());
+            out.writeInt(value.getKey().number());
+            out.writeLong(value.getValue());
         }
     }
 }

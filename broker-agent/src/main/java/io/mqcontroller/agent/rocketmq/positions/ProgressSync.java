@@ -53,7 +53,7 @@ public final class ProgressSync {
         this(store, end -> new LogRanges(store).sync(store.getFlushedWhere(), end));
     }
 
-    /** @param syncUpTo returns when the log is on the disk up to this offset */
+    /** @param syncUpTo returns when the log is on the disk up to this log position */
     ProgressSync(DefaultMessageStore store, LongConsumer syncUpTo) {
         this.syncUpTo = syncUpTo;
         this.store = store;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
  * message from its original file, and drops it if that has expired. Rejecting long delays would not protect the messages that were
  * acknowledged before the retention was lowered.
  *
- * <p>The hold is an offset, not an age, so it stays right if a file's time changes. Until the first update it covers the whole log.
+ * <p>The hold is a log position, not an age, so it stays right if a file's time changes. Until the first update it covers the whole log.
  */
 @NullMarked
 final class RetentionHold {
@@ -43,7 +43,7 @@ final class RetentionHold {
         this.timerNeeds = timerNeeds;
     }
 
-    /** No pending message lies before this offset. For any thread. */
+    /** No pending message lies before this log position. For any thread. */
     long heldFrom() {
         return heldFrom;
     }
@@ -69,7 +69,7 @@ final class RetentionHold {
         Pending first = new Pending(store.getReputFromOffset(), "a message that is not in its queue yet", 0)
                 .orEarlier(timerNeeds.get())
                 .orEarlier(delayLevelsNeed());
-        heldFrom = first.logOffset();
+        heldFrom = first.logPosition();
         long nowMs = System.currentTimeMillis();
         long expiredMs = nowMs - AgentStoreConfig.retentionOf(store).toMillis();
         // The file that is being written never expires.

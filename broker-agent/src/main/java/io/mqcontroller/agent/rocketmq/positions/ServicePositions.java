@@ -106,7 +106,7 @@ public final class ServicePositions implements ReplicatedState {
         }
     }
 
-    /** No pending timed or delayed message lies before this offset of the commit log. Does not block. */
+    /** No pending timed or delayed message lies before this log position. Does not block. */
     public long heldFrom() {
         return hold.heldFrom();
     }
@@ -158,13 +158,13 @@ public final class ServicePositions implements ReplicatedState {
 
     private void limitOffsets() {
         boolean movedLevel = false;
-        for (Map.Entry<Key, Long> position : live.readOffsets().entrySet()) {
-            Key key = position.getKey();
+        for (Map.Entry<Key, Long> stored : live.readOffsets().entrySet()) {
+            Key key = stored.getKey();
             boolean level = key.kind() == Kind.DELAY_LEVEL;
             int queue = level ? ScheduleMessageService.delayLevel2QueueId(key.number()) : key.number();
             int beforeNext = key.kind() == Kind.POP_REVIVAL ? 1 : 0;
-            long limited = limited(live.topicOf(key.kind()), queue, position.getValue() + beforeNext) - beforeNext;
-            if (limited < position.getValue()) {
+            long limited = limited(live.topicOf(key.kind()), queue, stored.getValue() + beforeNext) - beforeNext;
+            if (limited < stored.getValue()) {
                 live.move(key, limited);
                 movedLevel |= level;
             }
@@ -175,17 +175,17 @@ public final class ServicePositions implements ReplicatedState {
         }
     }
 
-    private long limited(String topic, int queue, long position) {
+    private long limited(String topic, int queue, long queueOffset) {
         ConsumeQueueInterface entries = store.getConsumeQueue(topic, queue);
         long end = entries == null ? 0 : entries.getMaxOffsetInQueue();
-        if (position > end) {
+        if (queueOffset > end) {
             LOG.warn(
                     "agent: the position in queue {} of {} moves from {} back to the end, {}",
                     queue,
                     topic,
-                    position,
+                    queueOffset,
                     end);
         }
-        return Math.min(position, end);
+        return Math.min(queueOffset, end);
     }
 }

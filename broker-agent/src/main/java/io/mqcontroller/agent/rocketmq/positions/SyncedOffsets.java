@@ -96,9 +96,9 @@ final class SyncedOffsets {
             if (!isOfService(pair)) {
                 return queues;
             }
-            Positions positions = new Positions(Map.of(), sync);
-            queues.forEach(positions::put);
-            return positions;
+            Positions queueOffsets = new Positions(Map.of(), sync);
+            queues.forEach(queueOffsets::put);
+            return queueOffsets;
         }
 
         private static boolean isOfService(String pair) {
@@ -120,12 +120,12 @@ final class SyncedOffsets {
         }
 
         @Override
-        public Long put(Integer queue, Long position) {
-            if (position > getOrDefault(queue, -1L) && !sync.awaitLog()) {
+        public Long put(Integer queue, Long queueOffset) {
+            if (queueOffset > getOrDefault(queue, -1L) && !sync.awaitLog()) {
                 throw new IllegalStateException(
                         "the position cannot advance, because the commit log is not synced; check its disk");
             }
-            return super.put(queue, position);
+            return super.put(queue, queueOffset);
         }
     }
 }

@@ -47,7 +47,7 @@ final class TimerDelivery extends TimerMessageStore.TimerDequeueGetService {
     /** Held while a slot is read, which ends by moving the read time on. */
     private final Lock delivering = new ReentrantLock(true);
 
-    /** The commit log offsets of the misdated messages that were delivered before their slots. For this thread only. */
+    /** The log positions of the misdated messages that were delivered before their slots. For this thread only. */
     private final Set<Long> released = Collections.newSetFromMap(new LinkedHashMap<>() {
         @Override
         protected boolean removeEldestEntry(Map.Entry<Long, Boolean> eldest) {
@@ -82,15 +82,15 @@ final class TimerDelivery extends TimerMessageStore.TimerDequeueGetService {
         misdated.onMessage(message, clock.getAsLong(), Clock.monotonicMs());
     }
 
-    /** Notes that the messages before this position of the timer's queue are delivered, as far as their slots lie before this time. */
-    void onProgress(long position, long readMs) {
+    /** Notes that the messages before this offset of the timer's queue are delivered, as far as their slots lie before this time. */
+    void onProgress(long queueOffset, long readMs) {
         long logEnd = queue.store().getCommitLog().getMappedFileQueue().getMaxWrotePosition();
         long lastMessage =
-                Math.max(queue.logOffsetAt(position - 1), queue.store().getMinPhyOffset() - 1);
+                Math.max(queue.logPositionAt(queueOffset - 1), queue.store().getMinPhyOffset() - 1);
         marks.add(lastMessage, readMs, logEnd);
     }
 
-    /** Other messages will get the offsets from the log's end on. */
+    /** Other messages will get the positions from the log's end on. */
     void onTruncation() {
         marks.onTruncation(queue.store().getCommitLog().getMappedFileQueue().getMaxWrotePosition());
         truncated = true;
@@ -209,8 +209,8 @@ final class TimerDelivery extends TimerMessageStore.TimerDequeueGetService {
                 if (!isDelivering()) {
                     return;
                 }
-                if (!entry.rolls() && !wasDelivered(entry.logOffset(), entry.dueMs())) {
-                    queue.readAt(entry.logOffset(), entry.messageBytes())
+                if (!entry.rolls() && !wasDelivered(entry.logPosition(), entry.dueMs())) {
+                    queue.readAt(entry.logPosition(), entry.messageBytes())
                             .filter(message -> slot.releases(message, clock.getAsLong()))
                             .ifPresent(this::deliver);
                 }
@@ -231,8 +231,8 @@ final class TimerDelivery extends TimerMessageStore.TimerDequeueGetService {
         }
     }
 
-    private boolean wasDelivered(long logOffset, long slotMs) {
-        return marks.covers(logOffset, slotMs) || released.contains(logOffset);
+    private boolean wasDelivered(long logPosition, long slotMs) {
+        return marks.covers(logPosition, slotMs) || released.contains(logPosition);
     }
 
     /** Sees each entry of a slot before RocketMQ reads its message. */

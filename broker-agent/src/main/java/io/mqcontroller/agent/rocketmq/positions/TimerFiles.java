@@ -38,10 +38,17 @@ final class TimerFiles {
     /**
      * An entry of the timer log.
      *
-     * @param previous the offset of the entry before it in its chain; negative if it is the first
-     * @param logOffset where its message is in the commit log
+     * @param previous the position of the entry before it in its chain; negative if it is the first
+     * @param logPosition where its message is in the commit log
      */
-    record Entry(long offset, long previous, int flags, long dueMs, long logOffset, int messageBytes, int topicHash) {
+    record Entry(
+            long timerLogPosition,
+            long previous,
+            int flags,
+            long dueMs,
+            long logPosition,
+            int messageBytes,
+            int topicHash) {
         boolean rolls() {
             return (flags & TimerMessageStore.MAGIC_ROLL) != 0;
         }
@@ -113,29 +120,32 @@ final class TimerFiles {
         return oldest >= 0 && oldest < begin();
     }
 
-    /** Some entries from this offset on, or from after the padding there; none at the end of the log, and where it is corrupt. */
-    List<Entry> from(long offset) {
-        long inFile = offset % files.getMappedFileSize();
+    /** Some entries from this position on, or from after the padding there; none at the end of the log, and where it is corrupt. */
+    List<Entry> from(long timerLogPosition) {
+        long inFile = timerLogPosition % files.getMappedFileSize();
         return inFile > log.getOffsetForLastUnit()
-                ? from(offset - inFile + files.getMappedFileSize())
-                : read(offset, Math.min(BLOCK_ENTRIES, 1 + (log.getOffsetForLastUnit() - inFile) / TimerLog.UNIT_SIZE));
+                ? from(timerLogPosition - inFile + files.getMappedFileSize())
+                : read(
+                        timerLogPosition,
+                        Math.min(BLOCK_ENTRIES, 1 + (log.getOffsetForLastUnit() - inFile) / TimerLog.UNIT_SIZE));
     }
 
-    private Optional<Entry> before(long offset) {
+    private Optional<Entry> before(long timerLogPosition) {
         return read(
-                offset % files.getMappedFileSize() == 0
-                        ? offset - files.getMappedFileSize() + log.getOffsetForLastUnit()
-                        : offset - TimerLog.UNIT_SIZE);
+                timerLogPosition % files.getMappedFileSize() == 0
+                        ? timerLogPosition - files.getMappedFileSize() + log.getOffsetForLastUnit()
+                        : timerLogPosition - TimerLog.UNIT_SIZE);
     }
 
-    private Optional<Entry> read(long offset) {
-        return read(offset, 1).stream().findFirst();
+    private Optional<Entry> read(long timerLogPosition) {
+        return read(timerLogPosition, 1).stream().findFirst();
     }
 
     /** Copies the entries as one block, because each access to a mapped file is slow until the JIT compiler has optimized it. */
-    private List<Entry> read(long offset, long maxCount) {
-        long count = Math.min(maxCount, (end() - offset) / TimerLog.UNIT_SIZE);
-        SelectMappedBufferResult mapped = offset >= begin() && count > 0 ? log.getTimerMessage(offset) : null;
+    private List<Entry> read(long timerLogPosition, long maxCount) {
+        long count = Math.min(maxCount, (end() - timerLogPosition) / TimerLog.UNIT_SIZE);
+        SelectMappedBufferResult mapped =
+                timerLogPosition >= begin() && count > 0 ? log.getTimerMessage(timerLogPosition) : null;
         if (mapped == null) {
             return List.of();
         }
@@ -148,7 +158,7 @@ final class TimerFiles {
         List<Entry> entries = new ArrayList<>();
         for (int at = 0; at < words.length && words[at] == TimerLog.UNIT_SIZE; at += ENTRY_WORDS) {
             entries.add(new Entry(
-                    offset + (long) at * Integer.BYTES,
+                    timerLogPosition + (long) at * Integer.BYTES,
                     longAt(words, at + 1),
                     words[at + 3],
                     longAt(words, at + 4) + words[at + 6],
@@ -173,7 +183,7 @@ final class TimerFiles {
         int flags = flagsOf(message, slotMs);
         int topicHash = timer.hashTopicForMetrics(topicOf(message));
         long previous = wheel.getSlot(slotMs).lastPos;
-        long offset = log.append(ByteBuffer.allocate(TimerLog.UNIT_SIZE)
+        long timerLogPosition = log.append(ByteBuffer.allocate(TimerLog.UNIT_SIZE)
                 .putInt(TimerLog.UNIT_SIZE)
                 .putLong(previous)
                 .putInt(flags)
@@ -183,10 +193,11 @@ final class TimerFiles {
                 .putInt(message.getSizePy())
                 .putInt(topicHash)
                 .array());
-        if (offset < 0) {
+        if (timerLogPosition < 0) {
             throw new IllegalStateException("the timer log cannot be written; store.log has the cause");
         }
-        Entry entry = new Entry(offset, previous, flags, slotMs, message.getOffsetPy(), message.getSizePy(), topicHash);
+        Entry entry = new Entry(
+                timerLogPosition, previous, flags, slotMs, message.getOffsetPy(), message.getSizePy(), topicHash);
         put(linked(wheel.getSlot(slotMs), entry));
         timer.addMetric(message.getMsg(), weightOf(entry));
         return entry;
@@ -205,13 +216,13 @@ final class TimerFiles {
     }
 
     private Optional<Entry> previousOf(Entry entry) {
-        return entry.previous() < entry.offset() ? read(entry.previous()) : Optional.empty();
+        return entry.previous() < entry.timerLogPosition() ? read(entry.previous()) : Optional.empty();
     }
 
     /** The slot with this entry as its newest. */
     Slot linked(Slot slot, Entry entry) {
-        long oldest = slot.firstPos < 0 ? entry.offset() : slot.firstPos;
-        return new Slot(entry.dueMs(), oldest, entry.offset(), slot.num + weightOf(entry), slot.magic);
+        long oldest = slot.firstPos < 0 ? entry.timerLogPosition() : slot.firstPos;
+        return new Slot(entry.dueMs(), oldest, entry.timerLogPosition(), slot.num + weightOf(entry), slot.magic);
     }
 
     void put(Slot slot) {
@@ -220,9 +231,9 @@ final class TimerFiles {
 
     private void unlink(Entry entry) {
         Slot slot = wheel.getSlot(entry.dueMs());
-        if (slot.firstPos == entry.offset()) {
+        if (slot.firstPos == entry.timerLogPosition()) {
             clearSlot(entry.dueMs());
-        } else if (slot.lastPos == entry.offset()) {
+        } else if (slot.lastPos == entry.timerLogPosition()) {
             wheel.putSlot(entry.dueMs(), slot.firstPos, entry.previous(), slot.num - weightOf(entry), slot.magic);
         }
     }
@@ -231,21 +242,21 @@ final class TimerFiles {
         return timer.needDelete(entry.flags()) ? -1 : 1;
     }
 
-    /** Removes the entries of the messages that follow this offset of the commit log. */
-    void unscheduleAfter(long logOffset) {
+    /** Removes the entries of the messages that follow this log position. */
+    void unscheduleAfter(long logPosition) {
         long end = end();
         for (Optional<Entry> last = before(end);
-                last.isPresent() && last.get().logOffset() > logOffset;
+                last.isPresent() && last.get().logPosition() > logPosition;
                 last = before(end)) {
             unlink(last.get());
-            end = last.get().offset();
+            end = last.get().timerLogPosition();
         }
         if (end < end()) {
             truncate(end);
         }
     }
 
-    /** The wheel must not lead to any entry from this offset on. */
+    /** The wheel must not lead to any entry from this position on. */
     void truncate(long end) {
         try {
             DroppedFiles dropped = DroppedFiles.watch(List.of(files));

@@ -28,41 +28,43 @@ record TimerQueue(MessageStore store) {
         return queue().map(ConsumeQueueInterface::getMaxOffsetInQueue).orElse(0L);
     }
 
-    /** The offset of this entry's message in the commit log, or {@link #NO_ENTRY}. */
-    long logOffsetAt(long position) {
-        return entryAt(position).map(CqUnit::getPos).orElse(NO_ENTRY);
+    /** The log position of this entry's message, or {@link #NO_ENTRY}. */
+    long logPositionAt(long queueOffset) {
+        return entryAt(queueOffset).map(CqUnit::getPos).orElse(NO_ENTRY);
     }
 
-    int messageBytesAt(long position) {
-        return entryAt(position).map(CqUnit::getSize).orElse(0);
+    int messageBytesAt(long queueOffset) {
+        return entryAt(queueOffset).map(CqUnit::getSize).orElse(0);
     }
 
-    /** The commit log offsets of some entries from this position on; at least for that one. */
-    long[] logOffsetsFrom(long position) {
-        ReferredIterator<CqUnit> entries =
-                queueWith(position).map(queue -> queue.iterateFrom(position)).orElse(null);
+    /** The log positions of some entries from this queue offset on; at least for that one. */
+    long[] logPositionsFrom(long queueOffset) {
+        ReferredIterator<CqUnit> entries = queueWith(queueOffset)
+                .map(queue -> queue.iterateFrom(queueOffset))
+                .orElse(null);
         if (entries == null) {
             return new long[] {NO_ENTRY};
         }
         try {
-            LongStream.Builder offsets = LongStream.builder();
+            LongStream.Builder logPositions = LongStream.builder();
             int count = 0;
             for (; count < BLOCK_ENTRIES && entries.hasNext(); count++) {
-                offsets.add(entries.next().getPos());
+                logPositions.add(entries.next().getPos());
             }
-            return count == 0 ? new long[] {NO_ENTRY} : offsets.build().toArray();
+            return count == 0 ? new long[] {NO_ENTRY} : logPositions.build().toArray();
         } finally {
             entries.release();
         }
     }
 
     /** Reads the message from the commit log; empty if it has expired. */
-    Optional<TimerRequest> read(long position) {
-        return entryAt(position).flatMap(entry -> readAt(entry.getPos(), entry.getSize()));
+    Optional<TimerRequest> read(long queueOffset) {
+        return entryAt(queueOffset).flatMap(entry -> readAt(entry.getPos(), entry.getSize()));
     }
 
-    Optional<TimerRequest> readAt(long logOffset, int bytes) {
-        return Optional.ofNullable(store.lookMessageByOffset(logOffset, bytes)).map(TimerQueue::requestFor);
+    Optional<TimerRequest> readAt(long logPosition, int bytes) {
+        return Optional.ofNullable(store.lookMessageByOffset(logPosition, bytes))
+                .map(TimerQueue::requestFor);
     }
 
     /** A client can send directly to the timer's topic. */
@@ -81,13 +83,13 @@ record TimerQueue(MessageStore store) {
                 message);
     }
 
-    private Optional<CqUnit> entryAt(long position) {
-        return queueWith(position).map(queue -> queue.get(position));
+    private Optional<CqUnit> entryAt(long queueOffset) {
+        return queueWith(queueOffset).map(queue -> queue.get(queueOffset));
     }
 
-    private Optional<ConsumeQueueInterface> queueWith(long position) {
-        return queue().filter(
-                        queue -> position >= queue.getMinOffsetInQueue() && position < queue.getMaxOffsetInQueue());
+    private Optional<ConsumeQueueInterface> queueWith(long queueOffset) {
+        return queue().filter(queue ->
+                queueOffset >= queue.getMinOffsetInQueue() && queueOffset < queue.getMaxOffsetInQueue());
     }
 
     /** A repair can replace the queue. */

@@ -19,7 +19,7 @@ import org.apache.rocketmq.store.timer.TimerRequest;
 final class TimerRecovery {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
 
-    /** After a truncation, another message can have an entry's offset. Reading all messages to find out would take too long. */
+    /** After a truncation, another message can have an entry's log position. Reading all messages to find out would take too long. */
     private static final long VERIFIED_TAIL_BYTES = 10_000L * TimerLog.UNIT_SIZE;
 
     private final TimerMessageStore timer;
@@ -27,21 +27,21 @@ final class TimerRecovery {
     private final TimerFiles files;
     private final BiConsumer<Entry, TimerRequest> verifiedEntries;
     private final long queueEnd;
-    private final long lastLogOffset;
+    private final long lastLogPosition;
     private final long expiredBefore;
     private final long deliveredBeforeMs;
 
     private final WheelDraft wheel;
     private final MetricsDraft metrics;
-    private final long masterPosition;
+    private final long masterQueueOffset;
     private final long trustedUntil;
     private final long verifiedFrom;
-    private long position;
+    private long queueOffset;
 
-    /** The commit log offsets of the queue's entries from {@link #blockPosition} on. */
+    /** The log positions of the queue's entries from {@link #blockQueueOffset} on. */
     private long[] block = new long[0];
 
-    private long blockPosition;
+    private long blockQueueOffset;
 
     /** @param verifiedEntries is given each of the last entries that stays, with its message */
     TimerRecovery(
@@ -56,17 +56,17 @@ final class TimerRecovery {
         this.verifiedEntries = verifiedEntries;
         this.trustedUntil = trustedUntil;
         metrics = new MetricsDraft(timer, queue);
-        masterPosition = timer.getTimerCheckpoint().getMasterTimerQueueOffset();
+        masterQueueOffset = timer.getTimerCheckpoint().getMasterTimerQueueOffset();
         wheel = new WheelDraft(files, timer.getTimerWheel());
         verifiedFrom = files.end() - VERIFIED_TAIL_BYTES;
-        position = queue.begin();
+        queueOffset = queue.begin();
         queueEnd = queue.end();
-        lastLogOffset = queue.logOffsetAt(queueEnd - 1);
+        lastLogPosition = queue.logPositionAt(queueEnd - 1);
         expiredBefore = queue.store().getMinPhyOffset();
         deliveredBeforeMs = timer.getTimerCheckpoint().getLastReadTimeMs();
     }
 
-    /** Returns the position in the queue from which messages must be scheduled. */
+    /** Returns the queue offset from which messages must be scheduled. */
     long run(LongConsumer unchecked) {
         long end = linkAccepted(unchecked);
         unchecked.accept(0);
@@ -74,10 +74,11 @@ final class TimerRecovery {
         metrics.replaceMetrics();
         if (end < files.end()) {
             LOG.warn(
-                    "agent: the timer log diverges from its queue at position {}, and is rebuilt from there", position);
+                    "agent: the timer log diverges from its queue at position {}, and is rebuilt from there",
+                    queueOffset);
         }
         files.truncate(end);
-        return position;
+        return queueOffset;
     }
 
     /** Returns where the accepted entries end. */
@@ -90,61 +91,61 @@ final class TimerRecovery {
                     return end;
                 }
                 wheel.link(entry);
-                end = entry.offset() + TimerLog.UNIT_SIZE;
+                end = entry.timerLogPosition() + TimerLog.UNIT_SIZE;
             }
         }
         return end;
     }
 
-    private long logOffsetAtPosition() {
-        if (position - blockPosition >= block.length) {
-            block = queue.logOffsetsFrom(position);
-            blockPosition = position;
+    private long nextLogPosition() {
+        if (queueOffset - blockQueueOffset >= block.length) {
+            block = queue.logPositionsFrom(queueOffset);
+            blockQueueOffset = queueOffset;
         }
-        return block[(int) (position - blockPosition)];
+        return block[(int) (queueOffset - blockQueueOffset)];
     }
 
     private boolean accept(Entry entry) {
-        if (entry.logOffset() < expiredBefore) {
+        if (entry.logPosition() < expiredBefore) {
             return entry.messageBytes() > 0;
         }
-        boolean verified = entry.offset() >= verifiedFrom;
-        if (!verified && entry.offset() >= trustedUntil) {
+        boolean verified = entry.timerLogPosition() >= verifiedFrom;
+        if (!verified && entry.timerLogPosition() >= trustedUntil) {
             return false;
         }
         boolean pending = entry.dueMs() >= deliveredBeforeMs;
-        if (entry.logOffset() > lastLogOffset
-                || !skipDelivered(entry.logOffset())
+        if (entry.logPosition() > lastLogPosition
+                || !skipDelivered(entry.logPosition())
                 || (pending && !wheel.continuesChain(entry))) {
             return false;
         }
-        if (logOffsetAtPosition() != entry.logOffset()) {
+        if (nextLogPosition() != entry.logPosition()) {
             return !pending && !verified;
         }
         if (verified) {
-            Optional<TimerRequest> message = queue.read(position).filter(stored -> describes(entry, stored));
+            Optional<TimerRequest> message = queue.read(queueOffset).filter(stored -> describes(entry, stored));
             if (message.isEmpty()) {
                 return false;
             }
             verifiedEntries.accept(entry, message.get());
         }
         // The entries beyond the checkpoint are removed, and counted when they are scheduled again.
-        if (pending && position < masterPosition) {
+        if (pending && queueOffset < masterQueueOffset) {
             metrics.add(entry, files.weightOf(entry));
         }
-        position++;
+        queueOffset++;
         return true;
     }
 
     /** Returns false at a pending message. A master delivers an overdue message without an entry. */
-    private boolean skipDelivered(long untilLogOffset) {
-        while (position < queueEnd && logOffsetAtPosition() < untilLogOffset) {
-            if (queue.read(position)
+    private boolean skipDelivered(long untilLogPosition) {
+        while (queueOffset < queueEnd && nextLogPosition() < untilLogPosition) {
+            if (queue.read(queueOffset)
                     .filter(message -> message.getDelayTime() >= deliveredBeforeMs)
                     .isPresent()) {
                 return false;
             }
-            position++;
+            queueOffset++;
         }
         return true;
     }

@@ -24,8 +24,8 @@ import org.apache.rocketmq.store.timer.TimerMessageStore;
 import org.apache.rocketmq.store.timer.TimerRequest;
 
 /**
- * Keeps a slave's timer wheel at exactly the master's position in the timer's queue, so that a promotion neither skips nor repeats a
- * message. RocketMQ moves that position back without removing entries, and ignores truncations. On a master, RocketMQ's threads
+ * Keeps a slave's timer wheel at exactly the master's offset in the timer's queue, so that a promotion neither skips nor repeats a
+ * message. RocketMQ moves that offset back without removing entries, and ignores truncations. On a master, RocketMQ's threads
  * schedule. Both use the same {@link TimerSlots}.
  */
 public final class TimerScheduler {
@@ -63,7 +63,7 @@ public final class TimerScheduler {
     /** Guards the changes between following, {@link #promoted} and {@link #leading}. */
     private final Object role = new Object();
 
-    /** Whether this broker is master, but has not reached the position of the last master yet. */
+    /** Whether this broker is master, but has not reached the queue offset of the last master yet. */
     private boolean promoted;
 
     private volatile boolean leading;
@@ -82,14 +82,14 @@ public final class TimerScheduler {
     /** What the queue looked like after the last move. A repair of the queue changes them. */
     private long knownBegin;
 
-    private long knownLogOffset;
+    private long knownLogPosition;
 
     private volatile Pending firstPending = Pending.timed(0, 0);
     private long neededFromNanos = System.nanoTime();
 
     private Checkpoint seen = new Checkpoint(0, 0);
 
-    private record Checkpoint(long position, long readMs) {
+    private record Checkpoint(long queueOffset, long readMs) {
         /** A slave takes its master's values under the same monitor. */
         static Checkpoint of(TimerMessageStore timer) {
             synchronized (timer) {
@@ -232,7 +232,7 @@ public final class TimerScheduler {
     /** Reads the stages in the order in which a message passes them, so that it misses none that moves on meanwhile. */
     private void findNeededFrom() {
         long dispatched = StoreInternals.innermost(queue.store()).getReputFromOffset();
-        long unscheduled = queue.logOffsetAt(Math.max(queue.begin(), timer.getCommitQueueOffset()));
+        long unscheduled = queue.logPositionAt(Math.max(queue.begin(), timer.getCommitQueueOffset()));
         // The slack leaves time to sync and to replicate a copy before its original is deleted.
         long passedMs = Math.max(settledUntilMs() - slots.slackMs(), clock.getAsLong() - RetentionHold.MAX_OVERDUE_MS);
         missedRolls.onReadTime(settledUntilMs(), passedByMasterMs(settledUntilMs()));
@@ -240,14 +240,14 @@ public final class TimerScheduler {
                 .orEarlier(pending.moveTo(passedMs, queue.store().getMinPhyOffset()))
                 .orEarlier(missedRolls
                         .firstBefore(Long.MAX_VALUE)
-                        .map(entry -> Pending.timed(entry.logOffset(), 0))
+                        .map(entry -> Pending.timed(entry.logPosition(), 0))
                         .orElse(Pending.NONE));
         neededFromNanos = System.nanoTime();
     }
 
     /** How many of the messages that the master has scheduled are missing here. Does not block. */
     long unscheduled() {
-        return leading ? 0 : masterPosition() - timer.getQueueOffset();
+        return leading ? 0 : masterQueueOffset() - timer.getQueueOffset();
     }
 
     Optional<String> problem() {
@@ -263,11 +263,14 @@ public final class TimerScheduler {
         // An older one may cover what a truncation has removed since.
         if (!taken.equals(seen)) {
             seen = taken;
-            delivery.onProgress(Math.min(taken.position(), queue.end()), taken.readMs());
+            delivery.onProgress(Math.min(taken.queueOffset(), queue.end()), taken.readMs());
         }
         long last = timer.getQueueOffset() - 1;
-        if (queue.begin() < knownBegin || (last >= queue.begin() && queue.logOffsetAt(last) != knownLogOffset)) {
-            recover(missedRolls.firstBefore(Long.MAX_VALUE).map(Entry::offset).orElse(Long.MAX_VALUE));
+        if (queue.begin() < knownBegin || (last >= queue.begin() && queue.logPositionAt(last) != knownLogPosition)) {
+            recover(missedRolls
+                    .firstBefore(Long.MAX_VALUE)
+                    .map(Entry::timerLogPosition)
+                    .orElse(Long.MAX_VALUE));
         }
         long target = target();
         if (target < timer.getQueueOffset()) {
@@ -279,8 +282,8 @@ public final class TimerScheduler {
         long readMs = checkpoint.getLastReadTimeMs();
         long passedMs = passedByMasterMs(readMs);
         missedRolls.onReadTime(readMs, passedMs);
-        for (long position = from; position < target && position - from < BATCH; position++) {
-            Optional<TimerRequest> message = queue.read(position);
+        for (long queueOffset = from; queueOffset < target && queueOffset - from < BATCH; queueOffset++) {
+            Optional<TimerRequest> message = queue.read(queueOffset);
             // In the master's order, so that a backlog leaves few rolls and copies waiting for each other.
             if (message.isPresent()
                     && !missedRolls.checkUntil(
@@ -288,7 +291,7 @@ public final class TimerScheduler {
                 return true;
             }
             message.filter(stored -> slots.slotOf(stored) > files.horizonMs()).ifPresent(writer::schedule);
-            moveTo(position + 1);
+            moveTo(queueOffset + 1);
         }
         return from < target || !missedRolls.checkUntil(readMs);
     }
@@ -304,15 +307,15 @@ public final class TimerScheduler {
         stored.setLastReadTimeMs(Math.min(stored.getLastReadTimeMs(), settledUntilMs()));
         missedRolls
                 .firstBefore(stored.getLastReadTimeMs() - slots.slackMs())
-                .ifPresent(entry ->
-                        stored.setLastTimerLogFlushPos(Math.min(stored.getLastTimerLogFlushPos(), entry.offset())));
+                .ifPresent(entry -> stored.setLastTimerLogFlushPos(
+                        Math.min(stored.getLastTimerLogFlushPos(), entry.timerLogPosition())));
     }
 
     private long target() {
-        return Math.max(queue.begin(), Math.min(masterPosition(), queue.end()));
+        return Math.max(queue.begin(), Math.min(masterQueueOffset(), queue.end()));
     }
 
-    private long masterPosition() {
+    private long masterQueueOffset() {
         return Math.max(
                 checkpoint.getMasterTimerQueueOffset(),
                 ahead.map(TimerCheckpoint::getMasterTimerQueueOffset).orElse(0L));
@@ -364,18 +367,18 @@ public final class TimerScheduler {
         }
     }
 
-    private void rewind(long position) {
-        long last = queue.logOffsetAt(position - 1);
+    private void rewind(long queueOffset) {
+        long last = queue.logPositionAt(queueOffset - 1);
         files.unscheduleAfter(last);
         missedRolls.forgetAfter(last);
         pending.onTruncation();
-        moveTo(position);
+        moveTo(queueOffset);
     }
 
-    private void moveTo(long position) {
-        ServiceInternals.setPosition(timer, position);
+    private void moveTo(long queueOffset) {
+        ServiceInternals.setPosition(timer, queueOffset);
         knownBegin = queue.begin();
-        knownLogOffset = queue.logOffsetAt(position - 1);
+        knownLogPosition = queue.logPositionAt(queueOffset - 1);
     }
 
     private void exclusively(Runnable work) {
@@ -434,16 +437,16 @@ public final class TimerScheduler {
         private boolean readAsMaster() {
             long deleted = queue.begin() - timer.getQueueOffset();
             boolean read = timer.enqueue(0);
-            long position = timer.getQueueOffset();
-            if (deleted > 0 && position >= queue.begin()) {
+            long queueOffset = timer.getQueueOffset();
+            if (deleted > 0 && queueOffset >= queue.begin()) {
                 drops.accept("the files of " + deleted + " timed messages were deleted before these were scheduled");
             }
             // RocketMQ would try such a message forever.
             if (!read
-                    && queue.read(position)
+                    && queue.read(queueOffset)
                             .filter(next -> !TimerQueue.hasDueTime(next.getMsg()))
                             .isPresent()) {
-                drops.accept("the message at offset " + queue.logOffsetAt(position)
+                drops.accept("the message at offset " + queue.logPositionAt(queueOffset)
                         + " in the timer's topic has no due time");
                 ServiceInternals.skipEntry(timer);
                 return true;
@@ -486,10 +489,10 @@ public final class TimerScheduler {
             }
             // The last master may have stored copies that it had not scheduled yet.
             LongStream.range(timer.getCommitQueueOffset(), queue.end())
-                    .takeWhile(position -> leading)
-                    .forEach(position -> queue.read(position).ifPresent(missedRolls::onMessage));
+                    .takeWhile(queueOffset -> leading)
+                    .forEach(queueOffset -> queue.read(queueOffset).ifPresent(missedRolls::onMessage));
             for (Entry entry = rollsToMake.peek(); entry != null && leading; entry = rollsToMake.peek()) {
-                Optional<TimerRequest> message = queue.readAt(entry.logOffset(), entry.messageBytes());
+                Optional<TimerRequest> message = queue.readAt(entry.logPosition(), entry.messageBytes());
                 if (message.isPresent() && missedRolls.lacksCopyOf(message.get())) {
                     roll(message.get());
                     timer.addMetric(message.get().getMsg(), -1);

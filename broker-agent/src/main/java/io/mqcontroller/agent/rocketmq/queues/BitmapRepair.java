@@ -42,20 +42,21 @@ record BitmapRepair(DefaultMessageStore store, StoreQueues queues) {
         for (long back = 1; files.fromEnd(back).isPresent(); back++) {
             QueueFiles.Slot slot = files.fromEnd(back).orElseThrow();
             boolean lostPosition = files.lostPosition(back, queues::isMessageSize);
-            if (!lostPosition && slot.position() < store.getMinPhyOffset()) {
+            if (!lostPosition && slot.logPosition() < store.getMinPhyOffset()) {
                 break;
             }
             if (ConsumeQueueExt.isExtAddr(slot.tagsCode())) {
-                boolean lost = lostPosition || slot.position() >= syncedUntil || queue.getExt(slot.tagsCode()) == null;
+                boolean lost =
+                        lostPosition || slot.logPosition() >= syncedUntil || queue.getExt(slot.tagsCode()) == null;
                 if (!lost && !nextIsLost) {
                     return slot.tagsCode();
                 }
                 nextIsLost = lost;
                 // An entry without a message is corrected or truncated later.
-                long tagsCode = queues.derivedAt(QueueId.of(queue), slot.position())
+                long tagsCode = queues.derivedAt(QueueId.of(queue), slot.logPosition())
                         .map(QueueEntry::tagsCode)
                         .orElse(0L);
-                slot.overwrite(slot.position(), slot.size(), tagsCode);
+                slot.overwrite(slot.logPosition(), slot.size(), tagsCode);
             }
         }
         return FIRST_ADDRESS;

@@ -46,7 +46,7 @@ record DispatchStart(DefaultMessageStore store, StoreQueues queues) {
         }
         return queues.all().stream()
                 .map(id -> queues.state(id).lastPosition())
-                .filter(position -> position != QueueState.NO_POSITION)
+                .filter(logPosition -> logPosition != QueueState.NO_POSITION)
                 .sorted(Comparator.reverseOrder())
                 .map(new LogMessages(store)::at)
                 .flatMap(Optional::stream)

@@ -45,24 +45,24 @@ final class EntryRepair {
     }
 
     /** Corrects the entry at this offset, if the message at this position belongs there. Returns whether it has changed. */
-    boolean correct(QueueId id, long offset, long position) throws IOException {
-        Optional<DispatchRequest> message = new LogMessages(store).at(position);
+    boolean correct(QueueId id, long queueOffset, long logPosition) throws IOException {
+        Optional<DispatchRequest> message = new LogMessages(store).at(logPosition);
         QueueEntry derived =
                 message.map(found -> queues.entriesOf(found).get(id)).orElse(null);
         return derived != null
-                && derived.offset() == offset
+                && derived.offset() == queueOffset
                 && correct(id, derived, message.orElseThrow().getStoreTimestamp());
     }
 
     /** Whether the message at this position belongs at this offset, and the entry there does not describe it. */
-    boolean isWrong(QueueId id, long offset, long position) {
-        return queues.derivedAt(id, position)
-                .filter(derived -> derived.offset() == offset && position >= queues.deletedBefore(id))
+    boolean isWrong(QueueId id, long queueOffset, long logPosition) {
+        return queues.derivedAt(id, logPosition)
+                .filter(derived -> derived.offset() == queueOffset && logPosition >= queues.deletedBefore(id))
                 .filter(derived -> !matches(
                         id,
-                        queues.listed(id).get(offset),
+                        queues.listed(id).get(queueOffset),
                         derived,
-                        store.getCommitLog().pickupStoreTimestamp(position, derived.size())))
+                        store.getCommitLog().pickupStoreTimestamp(logPosition, derived.size())))
                 .isPresent();
     }
 
@@ -107,15 +107,17 @@ final class EntryRepair {
         ConsumeQueueInterface queue = queues.listed(id);
         boolean rightInMemory =
                 queue.getMaxPhysicOffset() == derived.position() + (queue instanceof ConsumeQueue ? derived.size() : 0);
-        return (slot.position() == derived.position() || derived.nextOffset() < StoreQueues.end(queue) || rightInMemory)
+        return (slot.logPosition() == derived.position()
+                        || derived.nextOffset() < StoreQueues.end(queue)
+                        || rightInMemory)
                 && isMeantFor(id, derived, slot);
     }
 
     /** False for padding, and for another message with this offset: the queue may have been deleted and created again. */
     boolean isMeantFor(QueueId id, QueueEntry derived, QueueFiles.Slot slot) {
         return !isPadding(slot)
-                && (slot.position() == derived.position()
-                        || queues.derivedAt(id, slot.position())
+                && (slot.logPosition() == derived.position()
+                        || queues.derivedAt(id, slot.logPosition())
                                 .filter(other -> other.offset() == derived.offset())
                                 .isEmpty());
     }

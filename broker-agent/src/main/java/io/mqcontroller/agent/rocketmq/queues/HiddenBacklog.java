@@ -28,7 +28,7 @@ record HiddenBacklog(DefaultMessageStore store, StoreQueues queues) {
         Map<QueueId, QueueState> states = queues.all().stream().collect(Collectors.toMap(id -> id, queues::state));
         long indexedFrom = states.values().stream()
                 .mapToLong(QueueState::firstPosition)
-                .filter(position -> position != QueueState.NO_POSITION)
+                .filter(logPosition -> logPosition != QueueState.NO_POSITION)
                 .min()
                 .orElse(store.getReputFromOffset());
         if (!isLossEvident(indexedFrom, states)) {

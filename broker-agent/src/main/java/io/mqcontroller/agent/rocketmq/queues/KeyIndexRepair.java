@@ -46,7 +46,7 @@ record KeyIndexRepair(MessageStoreConfig config) {
     }
 
     /** @param previous the entry that its slot named before */
-    private record Entry(int hash, long position, int seconds, int previous) {
+    private record Entry(int hash, long logPosition, int seconds, int previous) {
         static Entry read(DataInput in) throws IOException {
             return new Entry(in.readInt(), in.readLong(), in.readInt(), in.readInt());
         }
@@ -102,12 +102,12 @@ record KeyIndexRepair(MessageStoreConfig config) {
     private Optional<Header> trim(File file, long syncedLog) throws IOException {
         Header old = Header.of(file);
         int[] slots = new int[config.getMaxHashSlotNum()];
-        long stored = (file.length() - offsetOf(0)) / ENTRY_BYTES;
+        long stored = (file.length() - bytesBefore(0)) / ENTRY_BYTES;
         int next = fill(slots, file, (int) Math.min(old.next(), stored), syncedLog);
         try (RandomAccessFile bytes = new RandomAccessFile(file, "rw")) {
             // The last message may lack keys.
-            long dropped = next > 1 ? entry(bytes, next - 1).position() : 0;
-            while (next > 1 && entry(bytes, next - 1).position() == dropped) {
+            long dropped = next > 1 ? entry(bytes, next - 1).logPosition() : 0;
+            while (next > 1 && entry(bytes, next - 1).logPosition() == dropped) {
                 Entry last = entry(bytes, --next);
                 slots[last.hash() % slots.length] = last.previous();
             }
@@ -120,17 +120,17 @@ record KeyIndexRepair(MessageStoreConfig config) {
                     old.beginWallMs(),
                     old.beginWallMs() + last.seconds() * 1_000L,
                     old.firstPosition(),
-                    last.position(),
+                    last.logPosition(),
                     used,
                     next);
-            ByteBuffer table = ByteBuffer.allocate((int) offsetOf(0));
+            ByteBuffer table = ByteBuffer.allocate((int) bytesBefore(0));
             kept.writeTo(table);
             table.asIntBuffer().put(slots);
             bytes.seek(0);
             bytes.write(table.array());
             // The next repair counts on zeros behind the entries.
-            bytes.setLength(offsetOf(next));
-            bytes.setLength(offsetOf(config.getMaxIndexNum()));
+            bytes.setLength(bytesBefore(next));
+            bytes.setLength(bytesBefore(config.getMaxIndexNum()));
             bytes.getFD().sync();
             return Optional.of(kept);
         }
@@ -143,13 +143,13 @@ record KeyIndexRepair(MessageStoreConfig config) {
         }
         try (DataInputStream in =
                 new DataInputStream(new BufferedInputStream(Files.newInputStream(file.toPath()), 1 << 20))) {
-            in.skipNBytes(offsetOf(1));
+            in.skipNBytes(bytesBefore(1));
             Entry entry = Entry.read(in);
             int number = 1;
             for (; number + 1 < limit; number++) {
                 // An entry that lost its second half is followed by a blank one.
                 Entry following = Entry.read(in);
-                if (entry.hash() <= 0 || following.hash() <= 0 || entry.position() >= syncedLog) {
+                if (entry.hash() <= 0 || following.hash() <= 0 || entry.logPosition() >= syncedLog) {
                     break;
                 }
                 slots[entry.hash() % slots.length] = number;
@@ -160,11 +160,11 @@ record KeyIndexRepair(MessageStoreConfig config) {
     }
 
     private Entry entry(RandomAccessFile file, int number) throws IOException {
-        file.seek(offsetOf(number));
+        file.seek(bytesBefore(number));
         return Entry.read(file);
     }
 
-    private long offsetOf(int entry) {
+    private long bytesBefore(int entry) {
         return HEADER_BYTES + (long) config.getMaxHashSlotNum() * Integer.BYTES + (long) entry * ENTRY_BYTES;
     }
 }

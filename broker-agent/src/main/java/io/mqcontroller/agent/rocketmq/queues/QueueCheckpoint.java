@@ -60,9 +60,9 @@ record QueueCheckpoint(
     }
 
     /** Whether the queues had messages, but none before this position. */
-    boolean beginsAtOrAfter(long position) {
+    boolean beginsAtOrAfter(long logPosition) {
         return states.values().stream().anyMatch(state -> state.beginsBefore(Long.MAX_VALUE))
-                && states.values().stream().noneMatch(state -> state.beginsBefore(position));
+                && states.values().stream().noneMatch(state -> state.beginsBefore(logPosition));
     }
 
     /** Whether the store was used since by a broker that keeps no checkpoint. That broker recorded no deletions either. */

@@ -154,7 +154,7 @@ final class QueueCheckpointWriter {
     private long firstUnsynced() {
         return QueueFiles.allOf(store).stream()
                 .flatMap(files -> files.firstUnsynced().stream())
-                .mapToLong(QueueFiles.Slot::position)
+                .mapToLong(QueueFiles.Slot::logPosition)
                 .min()
                 .orElse(Long.MAX_VALUE);
     }

@@ -19,9 +19,9 @@ final class QueueEnds {
 
     private long truncations;
 
-    synchronized Optional<QueueEntry> get(ConsumeQueueInterface queue, long offset) {
+    synchronized Optional<QueueEntry> get(ConsumeQueueInterface queue, long queueOffset) {
         return ends.getOrDefault(queue, List.of()).stream()
-                .filter(entry -> entry.offset() == offset)
+                .filter(entry -> entry.offset() == queueOffset)
                 .findFirst();
     }
 
@@ -38,9 +38,9 @@ final class QueueEnds {
     }
 
     /** To be called when the queues are truncated, and before they grow again. */
-    synchronized void onTruncation(long position) {
+    synchronized void onTruncation(long logPosition) {
         truncations++;
-        ends.values().forEach(entries -> entries.removeIf(entry -> entry.position() >= position));
+        ends.values().forEach(entries -> entries.removeIf(entry -> entry.position() >= logPosition));
     }
 
     synchronized void forget(ConsumeQueueInterface queue) {

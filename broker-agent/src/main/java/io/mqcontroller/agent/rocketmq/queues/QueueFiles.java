@@ -23,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record QueueFiles(ConsumeQueueInterface queue, MappedFileQueue files) {
     /** The place of an entry, and what it holds there. With filter bitmaps, {@code tagsCode} is the address of a bitmap. */
-    record Slot(MappedFile file, int at, long position, int size, long tagsCode) {
+    record Slot(MappedFile file, int at, long logPosition, int size, long tagsCode) {
         private static Slot read(MappedFile file, int at) {
             ByteBuffer bytes = file.sliceByteBuffer().position(at);
             return new Slot(file, at, bytes.getLong(), bytes.getInt(), bytes.getLong());
@@ -35,9 +35,9 @@ record QueueFiles(ConsumeQueueInterface queue, MappedFileQueue files) {
         }
 
         /** Uses the channel, because the mapping may be read-only. */
-        void overwrite(long newPosition, int newSize, long newTagsCode) throws IOException {
+        void overwrite(long newLogPosition, int newSize, long newTagsCode) throws IOException {
             ByteBuffer bytes = ByteBuffer.allocate(ConsumeQueue.CQ_STORE_UNIT_SIZE)
-                    .putLong(newPosition)
+                    .putLong(newLogPosition)
                     .putInt(newSize)
                     .putLong(newTagsCode)
                     .flip();
@@ -60,13 +60,14 @@ record QueueFiles(ConsumeQueueInterface queue, MappedFileQueue files) {
     }
 
     /** The entry that begins at this offset. */
-    Optional<Slot> slotOf(long offset) {
+    Optional<Slot> slotOf(long queueOffset) {
         if (!(queue instanceof BatchConsumeQueue batches)) {
-            return slotAt(offset * queue.getUnitSize());
+            return slotAt(queueOffset * queue.getUnitSize());
         }
-        CqUnit unit = batches.get(offset);
-        SelectMappedBufferResult found =
-                unit != null && unit.getQueueOffset() == offset ? batches.getBatchMsgIndexBuffer(offset) : null;
+        CqUnit unit = batches.get(queueOffset);
+        SelectMappedBufferResult found = unit != null && unit.getQueueOffset() == queueOffset
+                ? batches.getBatchMsgIndexBuffer(queueOffset)
+                : null;
         if (found == null) {
             return Optional.empty();
         }
@@ -101,7 +102,7 @@ record QueueFiles(ConsumeQueueInterface queue, MappedFileQueue files) {
         if (queue instanceof ConsumeQueue simple) {
             // Its recover() would also shorten the bitmaps, without erasing them.
             Slot last = fromEnd(1).orElseThrow();
-            simple.setMaxPhysicOffset(last.position() + last.size());
+            simple.setMaxPhysicOffset(last.logPosition() + last.size());
             files.setFlushedWhere(Math.min(files.getFlushedWhere(), slot.index()));
         } else {
             queue.recover();
@@ -112,7 +113,8 @@ record QueueFiles(ConsumeQueueInterface queue, MappedFileQueue files) {
     boolean lostPosition(long back, IntPredicate isMessageSize) {
         return fromEnd(back)
                 .flatMap(slot -> fromEnd(back + 1)
-                        .filter(before -> isMessageSize.test(before.size()) && before.position() >= slot.position()))
+                        .filter(before ->
+                                isMessageSize.test(before.size()) && before.logPosition() >= slot.logPosition()))
                 .isPresent();
     }
 
@@ -133,10 +135,10 @@ record QueueFiles(ConsumeQueueInterface queue, MappedFileQueue files) {
     }
 
     /** Syncs the files that may have entries for this position or later ones, even if RocketMQ takes them for synced. */
-    void syncFrom(long position) throws IOException {
+    void syncFrom(long logPosition) throws IOException {
         for (MappedFile file : files.getMappedFiles()) {
             long last = file.getFileFromOffset() + file.getWrotePosition() - queue.getUnitSize();
-            if (slotAt(last).filter(slot -> slot.position() >= position).isPresent()) {
+            if (slotAt(last).filter(slot -> slot.logPosition() >= logPosition).isPresent()) {
                 FileSync.sync(file.getFile().toPath());
             }
         }

@@ -119,10 +119,10 @@ record QueueRecovery(DefaultMessageStore store, StoreQueues queues) {
     }
 
     /** True also if the commit log no longer has this position. */
-    private boolean has(QueueId id, long offset, long position) {
-        return position < store.getMinPhyOffset()
-                || position >= store.getMaxPhyOffset()
-                || queues.view(id).positionAt().applyAsLong(offset) == position;
+    private boolean has(QueueId id, long queueOffset, long logPosition) {
+        return logPosition < store.getMinPhyOffset()
+                || logPosition >= store.getMaxPhyOffset()
+                || queues.view(id).positionAt().applyAsLong(queueOffset) == logPosition;
     }
 
     private RebuildPlan.Replay replay(QueueId id, QueueCheckpoint checkpoint) {

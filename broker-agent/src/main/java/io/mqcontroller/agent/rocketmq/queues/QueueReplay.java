@@ -120,14 +120,14 @@ final class QueueReplay {
         long queueOffset = files.queueOffsetOf(slot);
         boolean disordered = files.lostPosition(back, queues::isMessageSize);
         Optional<QueueState> outgrown = point.recorded(id).filter(state -> queueOffset >= state.end());
-        if (slot.position() < store.getMinPhyOffset()) {
+        if (slot.logPosition() < store.getMinPhyOffset()) {
             // Only its order tells an expired entry from one that has lost its position.
             return disordered
-                    || outgrown.filter(state -> slot.position() <= state.lastPosition())
+                    || outgrown.filter(state -> slot.logPosition() <= state.lastPosition())
                             .isPresent();
         }
-        return (disordered || outgrown.isPresent() || slot.position() >= point.syncedUntil())
-                && queues.derivedAt(id, slot.position())
+        return (disordered || outgrown.isPresent() || slot.logPosition() >= point.syncedUntil())
+                && queues.derivedAt(id, slot.logPosition())
                         .filter(derived -> derived.offset() == queueOffset)
                         .isEmpty();
     }
@@ -153,7 +153,7 @@ final class QueueReplay {
         Optional<QueueFiles.Slot> wrong = files.slotOf(derived.offset())
                 .filter(slot -> entries.isMeantFor(id, derived, slot))
                 // A first entry lies on one page. An expired one belongs to a queue that this message replaces.
-                .filter(slot -> derived.offset() > 0 || slot.position() >= store.getMinPhyOffset());
+                .filter(slot -> derived.offset() > 0 || slot.logPosition() >= store.getMinPhyOffset());
         if (wrong.isPresent()) {
             truncate(files, wrong.get());
         }

@@ -77,7 +77,7 @@ class PopTruncationTest extends BrokerScenario {
         OTHER
     }
 
-    private record Entry(long logOffset, Kind kind, Reader reader, long from, int count, long popTime) {}
+    private record Entry(long logPosition, Kind kind, Reader reader, long from, int count, long popTime) {}
 
     private static final class Crash extends RuntimeException {
         private static final long serialVersionUID = 1L;
@@ -245,8 +245,8 @@ class PopTruncationTest extends BrokerScenario {
         int index = Math.max(1, log.size() - 1 - random.nextInt(12));
         return log.stream()
                 .skip(index)
-                .mapToLong(Entry::logOffset)
-                .filter(offset -> offset >= lowest)
+                .mapToLong(Entry::logPosition)
+                .filter(logPosition -> logPosition >= lowest)
                 .findFirst()
                 .orElse(store.getMaxPhyOffset());
     }
@@ -255,7 +255,7 @@ class PopTruncationTest extends BrokerScenario {
         Map<Reader, Long> lowest = new HashMap<>();
         for (Reader reader : READERS) {
             long firstLost = log.stream()
-                    .filter(entry -> entry.logOffset() >= end
+                    .filter(entry -> entry.logPosition() >= end
                             && (entry.kind() == Kind.POP || entry.kind() == Kind.TORN_RENEWAL)
                             && entry.reader().equals(reader))
                     .mapToLong(Entry::from)
@@ -299,12 +299,12 @@ class PopTruncationTest extends BrokerScenario {
     }
 
     private void forgetFrom(long end) {
-        log.removeIf(entry -> entry.logOffset() >= end);
+        log.removeIf(entry -> entry.logPosition() >= end);
         Entry last = log.get(log.size() - 1);
         if (last.kind() == Kind.RENEWAL) {
             log.set(
                     log.size() - 1,
-                    new Entry(last.logOffset(), Kind.TORN_RENEWAL, last.reader(), last.from(), 1, last.popTime()));
+                    new Entry(last.logPosition(), Kind.TORN_RENEWAL, last.reader(), last.from(), 1, last.popTime()));
         }
     }
 
@@ -313,7 +313,7 @@ class PopTruncationTest extends BrokerScenario {
         for (Reader reader : READERS) {
             long covered = 0;
             for (Entry entry : log) {
-                if (entry.logOffset() < logEnd
+                if (entry.logPosition() < logEnd
                         && entry.kind() == Kind.POP
                         && entry.reader().equals(reader)
                         && entry.from() <= covered) {
@@ -327,7 +327,7 @@ class PopTruncationTest extends BrokerScenario {
 
     private long endOf(Reader reader, long logEnd) {
         return log.stream()
-                .filter(entry -> entry.logOffset() < logEnd && entry.kind() == Kind.MESSAGE)
+                .filter(entry -> entry.logPosition() < logEnd && entry.kind() == Kind.MESSAGE)
                 .filter(entry -> entry.reader().topic().equals(reader.topic())
                         && entry.reader().queue() == reader.queue())
                 .count();

@@ -31,7 +31,7 @@ class ProgressHistoryTest {
 
         assertEquals(64, history.after(-1).size());
         for (long truncated = 0; truncated <= end; truncated += 1 + truncated / 10) {
-            long repeated = end - history.at(end - truncated).positions().getOrDefault(LEVEL, -1L);
+            long repeated = end - history.at(end - truncated).values().getOrDefault(LEVEL, -1L);
             assertTrue(repeated >= truncated && repeated <= 2 * truncated, repeated + " for " + truncated);
         }
     }
@@ -91,8 +91,8 @@ class ProgressHistoryTest {
         return loaded.after(0);
     }
 
-    private static Progress progress(long position) {
-        return new Progress(Map.of(LEVEL, position));
+    private static Progress progress(long queueOffset) {
+        return new Progress(Map.of(LEVEL, queueOffset));
     }
 
     @Test

@@ -92,7 +92,7 @@ class ProgressSyncTest extends BrokerScenario {
         ProgressSync.addTo(broker);
         ScheduleMessageService delays = broker.getScheduleMessageService();
 
-        assertFileFollowsLog(position -> delays.getOffsetTable().put(1, position), delays::persist, () -> {
+        assertFileFollowsLog(queueOffset -> delays.getOffsetTable().put(1, queueOffset), delays::persist, () -> {
             assertTrue(stock.loadWhenSyncDelayOffset());
             return stock.getOffsetTable().getOrDefault(1, 0L);
         });
@@ -112,7 +112,7 @@ class ProgressSyncTest extends BrokerScenario {
         assertEquals(stock.encode(), offsets.encode(), "a response does not wait");
         store.flush();
         assertFileFollowsLog(
-                position -> offsets.commitOffset("test", CHECKER, HALF, 0, position), offsets::persist, () -> {
+                queueOffset -> offsets.commitOffset("test", CHECKER, HALF, 0, queueOffset), offsets::persist, () -> {
                     assertTrue(stock.load());
                     return stock.queryOffset(CHECKER, HALF, 0);
                 });
@@ -126,15 +126,15 @@ class ProgressSyncTest extends BrokerScenario {
         ProgressSync.addTo(broker);
         ConsumerOffsetManager offsets = broker.getConsumerOffsetManager();
         for (String group : List.of(CHECKER, PopAckConstants.REVIVE_GROUP)) {
-            for (long position : List.of(0L, 1L)) {
+            for (long queueOffset : List.of(0L, 1L)) {
                 appendUnsynced();
-                offsets.commitOffset("test", "g", "t", 0, position);
-                FutureTask<?> commit = runUntilBlocked(() -> offsets.commitOffset("test", group, "t", 0, position));
-                assertEquals(position - 1, offsets.queryOffset(group, "t", 0));
+                offsets.commitOffset("test", "g", "t", 0, queueOffset);
+                FutureTask<?> commit = runUntilBlocked(() -> offsets.commitOffset("test", group, "t", 0, queueOffset));
+                assertEquals(queueOffset - 1, offsets.queryOffset(group, "t", 0));
 
                 store.flush();
                 commit.get();
-                assertEquals(position, offsets.queryOffset(group, "t", 0));
+                assertEquals(queueOffset, offsets.queryOffset(group, "t", 0));
             }
         }
     }

@@ -147,8 +147,8 @@ class RetentionHoldTest extends BrokerScenario {
         assertFalse(listed.containsKey("thisExpirable"));
     }
 
-    private void fillUntil(long offset) {
-        while (store.getMaxPhyOffset() <= offset) {
+    private void fillUntil(long logPosition) {
+        while (store.getMaxPhyOffset() <= logPosition) {
             assertTrue(store.putMessage(StoreReplica.message("x".repeat(2_000), Map.of()))
                     .isOk());
         }

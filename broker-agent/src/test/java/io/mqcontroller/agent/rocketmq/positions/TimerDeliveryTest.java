@@ -257,12 +257,12 @@ class TimerDeliveryTest extends BrokerScenario {
         awaitDispatch();
     }
 
-    private void follow(long position, long readMs) {
-        within("the timer is at " + position).until(() -> {
+    private void follow(long queueOffset, long readMs) {
+        within("the timer is at " + queueOffset).until(() -> {
             timer.getTimerCheckpoint().setLastReadTimeMs(readMs);
             timer.syncLastReadTimeMs();
-            timer.getTimerCheckpoint().setMasterTimerQueueOffset(position);
-            return timer.getCommitQueueOffset() == position;
+            timer.getTimerCheckpoint().setMasterTimerQueueOffset(queueOffset);
+            return timer.getCommitQueueOffset() == queueOffset;
         });
     }
 

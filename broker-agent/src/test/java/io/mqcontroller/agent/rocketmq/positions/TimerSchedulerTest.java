@@ -83,8 +83,8 @@ class TimerSchedulerTest extends StoreScenario {
     @Test
     void aSlaveThatFollowsTheMasterStepByStepSchedulesEachMessageOnce() {
         pending.addAll(send("a", 20, 10));
-        for (long position : List.of(1L, 2L, 9L, 17L, 7L, 12L)) {
-            followMasterTo(position);
+        for (long queueOffset : List.of(1L, 2L, 9L, 17L, 7L, 12L)) {
+            followMasterTo(queueOffset);
         }
 
         assertPromotionDeliversPending();
@@ -336,14 +336,14 @@ class TimerSchedulerTest extends StoreScenario {
         sendBeyondTheWindow("not rolled", 0);
         long dueMs = masterTimeMs + 3_600_000;
         // A message that is scheduled after a read time shows that the slave has acted on that time.
-        long position = 1;
+        long queueOffset = 1;
         for (long readMs : List.of(dueMs, dueMs, dueMs + 2_000, dueMs + 2_000, dueMs - 1_000)) {
             send("delivered", 1, 0);
-            followMasterTo(++position, readMs);
+            followMasterTo(++queueOffset, readMs);
         }
 
         send("overdue", 1, 0);
-        long end = position + 1;
+        long end = queueOffset + 1;
 
         scheduler.lead();
 
@@ -461,26 +461,26 @@ class TimerSchedulerTest extends StoreScenario {
         return bodies;
     }
 
-    private void setMasterCheckpoint(long position) {
-        setMasterCheckpoint(position, masterTimeMs);
+    private void setMasterCheckpoint(long queueOffset) {
+        setMasterCheckpoint(queueOffset, masterTimeMs);
     }
 
     /** The clock follows a read time in the future, so that a test need not wait for it. */
-    private void setMasterCheckpoint(long position, long readMs) {
+    private void setMasterCheckpoint(long queueOffset, long readMs) {
         clockAheadMs = Math.max(0, readMs - System.currentTimeMillis());
         timer.getTimerCheckpoint().setLastReadTimeMs(readMs);
         timer.syncLastReadTimeMs();
-        timer.getTimerCheckpoint().setMasterTimerQueueOffset(position);
+        timer.getTimerCheckpoint().setMasterTimerQueueOffset(queueOffset);
     }
 
-    private void followMasterTo(long position) {
-        followMasterTo(position, masterTimeMs);
+    private void followMasterTo(long queueOffset) {
+        followMasterTo(queueOffset, masterTimeMs);
     }
 
-    private void followMasterTo(long position, long readMs) {
-        within("the timer is at " + position).until(() -> {
-            setMasterCheckpoint(position, readMs);
-            return timer.getCommitQueueOffset() == position;
+    private void followMasterTo(long queueOffset, long readMs) {
+        within("the timer is at " + queueOffset).until(() -> {
+            setMasterCheckpoint(queueOffset, readMs);
+            return timer.getCommitQueueOffset() == queueOffset;
         });
     }
 

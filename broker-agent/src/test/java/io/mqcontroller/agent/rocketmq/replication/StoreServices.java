@@ -29,7 +29,7 @@ final class StoreServices {
     /** A broker is slow to make and to stop, so each one serves one store after another. */
     private static final Queue<BrokerController> IDLE_BROKERS = new ConcurrentLinkedQueue<>();
 
-    private static final int LOG_OFFSET_IN_ENTRY = 28;
+    private static final int LOG_POSITION_IN_ENTRY = 28;
 
     private final BrokerController broker;
     private final TimerMessageStore timer;
@@ -114,7 +114,7 @@ final class StoreServices {
             if (entry == null) {
                 break;
             }
-            due.add(entry.getByteBuffer().getLong(LOG_OFFSET_IN_ENTRY));
+            due.add(entry.getByteBuffer().getLong(LOG_POSITION_IN_ENTRY));
             long previous = entry.getByteBuffer().getLong(Integer.BYTES);
             entry.release();
             link = previous < link ? previous : -1;

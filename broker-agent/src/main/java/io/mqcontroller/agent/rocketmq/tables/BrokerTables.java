@@ -45,6 +45,10 @@ public final class BrokerTables implements ReplicatedState {
     private final Peers peers;
     private final JobScope jobs = new JobScope();
     private final TaskQueue restores = new TaskQueue(JobKind.RESTORE_OFFSETS);
+
+    /** In order, so that a promotion starts no thread for each request that it releases. */
+    private final TaskQueue unparked = new TaskQueue(JobKind.SERVE_PARKED);
+
     private final ChangesServer server;
     private final ParkedRequests parked;
     private final Supplier<BooleanSupplier> compareQueues;
@@ -128,11 +132,11 @@ public final class BrokerTables implements ReplicatedState {
 
     /** Serves the tables to slaves at a port; they ask at the broker's ports for clients. */
     public void serveAt(RemotingServer port) {
-        port.registerProcessor(AgentRequest.METADATA_CHANGES.code(), parked.around(server, JobKind.SERVE_PARKED), null);
+        port.registerProcessor(AgentRequest.METADATA_CHANGES.code(), parked.around(server, unparked), null);
         GroupIdentity group = GroupIdentity.of(broker.getBrokerConfig());
         port.registerProcessor(
                 AgentRequest.TABLE_ENTRIES.code(),
-                group.guard(parked.around(new TableServer(tables, slaves, leads), JobKind.SERVE_PARKED)),
+                group.guard(parked.around(new TableServer(tables, slaves, leads), unparked)),
                 null);
         port.registerProcessor(
                 AgentRequest.RESTORE_OFFSETS.code(),

@@ -26,12 +26,21 @@ record MasterRequests(Peers peers, GroupIdentity group, String address) {
         T decode(R response) throws IOException;
     }
 
-    /** Sends a request that only an agent serves. The decoder gets the response, whatever its code is. */
+    /** Sends a request that only an agent serves. The result completes on a shared thread. */
+    CompletableFuture<RemotingCommand> call(AgentRequest kind, byte[] body) {
+        return peers.call(address, requestOf(kind, body), TIMEOUT_MS);
+    }
+
+    /** The decoder gets the response, whatever its code is. */
     <T> CompletableFuture<T> call(AgentRequest kind, byte[] body, Decoder<RemotingCommand, T> decoder) {
+        return send(requestOf(kind, body), TIMEOUT_MS, decoder);
+    }
+
+    private RemotingCommand requestOf(AgentRequest kind, byte[] body) {
         RemotingCommand request = group.request(kind.code());
         request.addExtField(FOLLOWS_ENTRIES, "true");
         request.setBody(body);
-        return send(request, TIMEOUT_MS, decoder);
+        return request;
     }
 
     /** Sends one of RocketMQ's requests. The decoder gets the body of a successful response. */

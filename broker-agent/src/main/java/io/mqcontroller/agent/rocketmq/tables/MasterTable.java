@@ -8,6 +8,8 @@ import io.mqcontroller.agent.tables.TableFollower;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.NullMarked;
 
@@ -16,14 +18,21 @@ import org.jspecify.annotations.NullMarked;
 record MasterTable(MasterRequests master, Table<?> table) implements TableFollower.Master {
     @Override
     public CompletableFuture<TableFollower.Response> entries(EntryProtocol.Request request) {
-        return master.call(AgentRequest.TABLE_ENTRIES, request.toBytes(), response -> {
-            if (Peers.lacksSupport(response)) {
-                return new TableFollower.Response(TableFollower.Service.WHOLE_TABLES, new byte[0]);
-            }
-            return response.getCode() == ResponseCode.QUERY_NOT_FOUND
-                    ? new TableFollower.Response(TableFollower.Service.UNKNOWN_TABLE, new byte[0])
-                    : new TableFollower.Response(TableFollower.Service.ENTRIES, master.bodyOf(response));
-        });
+        // In no lane, because sends may be waiting for this slave. The follower decodes the page.
+        return master.call(AgentRequest.TABLE_ENTRIES, request.toBytes()).thenApply(this::classify);
+    }
+
+    private TableFollower.Response classify(RemotingCommand response) {
+        if (Peers.lacksSupport(response)) {
+            return new TableFollower.Response(TableFollower.Service.WHOLE_TABLES, new byte[0]);
+        } else if (response.getCode() == ResponseCode.QUERY_NOT_FOUND) {
+            return new TableFollower.Response(TableFollower.Service.UNKNOWN_TABLE, new byte[0]);
+        }
+        try {
+            return new TableFollower.Response(TableFollower.Service.ENTRIES, master.bodyOf(response));
+        } catch (Peers.RejectedException e) {
+            throw new CompletionException(e);
+        }
     }
 
     /** A table that RocketMQ does not serve is emptied, because the entries of an earlier master would go stale. */

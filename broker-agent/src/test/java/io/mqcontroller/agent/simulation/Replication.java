@@ -34,7 +34,7 @@ final class Replication {
         final long slaveId;
         final boolean learner;
         final SimNetwork.Link link;
-        final long connectedMs;
+        long reviewedMs = Long.MAX_VALUE;
         int acked = -1;
         int sent = -1;
         boolean open = true;
@@ -43,8 +43,7 @@ final class Replication {
         /** Of old releases: the epoch that is sent from now on, whatever the master's is. */
         EpochHistory.Start lastEpoch;
 
-        Session(SimBroker slave, long slaveId, boolean learner, SimNetwork.Link link, long connectedMs) {
-            this.connectedMs = connectedMs;
+        Session(SimBroker slave, long slaveId, boolean learner, SimNetwork.Link link) {
             this.slave = slave;
             this.slaveId = slaveId;
             this.learner = learner;
@@ -81,7 +80,7 @@ final class Replication {
             link.close(broker);
             return;
         }
-        Session session = new Session(from, slave, learner, link, broker.nowMs());
+        Session session = new Session(from, slave, learner, link);
         Optional<QueueSync> queues = broker.simulation.quietTopic().isUsed()
                 ? Optional.of(new QueueSync(from, broker, link))
                 : Optional.empty();
@@ -195,8 +194,9 @@ final class Replication {
         if (!session.open || !broker.hasAgent()) {
             return new SlaveProgress(session.slaveId, session.open, session.acked, session.learner);
         }
+        session.reviewedMs = Math.min(session.reviewedMs, broker.nowMs());
         Standing standing =
-                broker.metadata().review(session.slave, session.slaveId, session, session.connectedMs, session.learner);
+                broker.metadata().review(session.slave, session.slaveId, session, session.reviewedMs, session.learner);
         return new SlaveProgress(
                 session.slaveId,
                 standing.mayJoin(),

@@ -9,6 +9,7 @@ import io.mqcontroller.agent.tables.Follower;
 import io.mqcontroller.agent.tables.OffsetFeed;
 import io.mqcontroller.agent.tables.OffsetFollower;
 import io.mqcontroller.agent.tables.PendingChange;
+import io.mqcontroller.agent.tables.Revision;
 import io.mqcontroller.agent.tables.SharedLedger;
 import io.mqcontroller.agent.tables.TableFeed;
 import io.mqcontroller.agent.tables.TableFollower;
@@ -46,6 +47,8 @@ final class SimMetadata {
     private final Optional<TableReplica> replica;
     private final SimJob offsetJob;
     private final OffsetFeed offsetFeed;
+    private final SortedSet<String> changing = new TreeSet<>();
+    private final SortedSet<Long> unheard = new TreeSet<>();
     private final SortedSet<String> dropped = new TreeSet<>();
     private final SortedMap<String, Long> tablesRequestedMs = new TreeMap<>();
     private final SortedMap<Long, OffsetRequest> offsetRequests = new TreeMap<>();
@@ -152,11 +155,12 @@ final class SimMetadata {
 
     // ---- the master's decisions
 
-    /** Asks the ledger about a slave that has been connected since then. */
+    /** Asks the ledger about a slave whose connection it first saw at that time. */
     Standing review(SimBroker slave, long id, Object connection, long connectedMs, boolean learner) {
         Long requestedMs = tablesRequestedMs.get(slave.name);
         boolean overdue = broker.nowMs() - connectedMs > TABLES_WITHIN_MS;
         if (requestedMs == null ? overdue || !broker.writes().waitsFor(id) : overdue && requestedMs < connectedMs) {
+            unheard.add(id);
             simulation.invariants().onSlaveUnheard(slave);
         }
         return simulation.mutant().standing(ledger.review(id, connection, learner));
@@ -184,10 +188,13 @@ final class SimMetadata {
 
     // ---- clients
 
-    /** An administrator creates this entry, or deletes it if it exists. */
+    /**
+     * An administrator creates this entry, or deletes it if it exists, unless the previous change of it is still open. As in the router, a
+     * fenced broker serves no change.
+     */
     void change(String key) {
         TableFeed serving = feed;
-        if (!broker.isMaster() || serving == null) {
+        if (!broker.isMaster() || !broker.control().takesWrites() || serving == null || !changing.add(key)) {
             return;
         }
         PendingChange change = PendingChange.begin(ledger, () -> List.of(serving), PendingChange.WITHIN_MS);
@@ -203,15 +210,21 @@ final class SimMetadata {
         boolean allAck = broker.writes().isAllAck();
         Mutant mutant = simulation.mutant();
         change.confirm(allAck && mutant.awaitsMembers(), SlaveLedger.NO_MARK, mutant.bindsFormerMembers())
-                // Not within the future, which would swallow a violation.
-                .thenAccept(outcome -> broker.after(0, () -> {
+                .whenComplete((outcome, failure) -> {
+                    changing.remove(key);
+                    boolean confirmed = failure == null && mutant.confirms(outcome);
+                    // No change waits for a member that passes for an older agent.
+                    boolean promised = confirmed && allAck && unheard.stream().noneMatch(broker.writes()::waitsFor);
                     simulation.note(broker.name, "responds " + outcome + " for " + key);
-                    boolean confirmed = mutant.confirms(outcome);
                     simulation.count(confirmed ? Counter.CHANGES_CONFIRMED : Counter.CHANGES_UNCONFIRMED);
-                    if (confirmed && allAck && simulation.clients().isLastChange(broker.group(), key, number)) {
-                        simulation.invariants().onChangeConfirmed(broker, key, exists);
-                    }
-                }));
+                    int epoch = broker.roleEpoch();
+                    // Not within the future, which would swallow a violation.
+                    simulation.time().after(0, () -> {
+                        if (promised && simulation.clients().isLastChange(broker.group(), key, number)) {
+                            simulation.invariants().onChangeConfirmed(broker, epoch, key, exists);
+                        }
+                    });
+                });
     }
 
     /** The consumer commits all that it can read. */
@@ -238,12 +251,15 @@ final class SimMetadata {
             return CompletableFuture.completedFuture(
                     new TableFollower.Response(TableFollower.Service.WHOLE_TABLES, new byte[0]));
         }
+        unheard.remove(request.slaveId());
         tablesRequestedMs.put(slave.name, broker.nowMs());
         ledger.tell(slaves -> slaves.onTablesFollowed(request.slaveId(), request.followed()));
         if (!broker.isMaster() || feed == null) {
             return notMaster();
         }
-        simulation.invariants().onTableStored(slave);
+        if (!request.known().equals(Revision.NONE)) {
+            simulation.invariants().onTableStored(slave);
+        }
         return feed.serve(request)
                 .thenApply(page -> new TableFollower.Response(TableFollower.Service.ENTRIES, page.toBytes()));
     }

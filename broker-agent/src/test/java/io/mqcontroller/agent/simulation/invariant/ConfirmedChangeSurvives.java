@@ -57,11 +57,11 @@ public final class ConfirmedChangeSurvives implements Invariant {
     }
 
     @Override
-    public void onChangeConfirmed(Broker master, String key, boolean exists) {
-        of(master).put(key, new Confirmed(key, exists, master.roleEpoch()));
+    public void onChangeConfirmed(Broker master, int masterEpoch, String key, boolean exists) {
+        of(master).put(key, new Confirmed(key, exists, masterEpoch));
         for (Broker other : brokers) {
             if (other.group().equals(master.group()) && other.isMaster()) {
-                onMaster(other);
+                check(other);
             }
         }
     }
@@ -75,9 +75,14 @@ public final class ConfirmedChangeSurvives implements Invariant {
 
     @Override
     public void onMaster(Broker broker) {
-        if (unheard.contains(broker.name())) {
-            of(broker).values().removeIf(change -> lacks(broker, change));
+        if (unheard.remove(broker.name())) {
+            // It may also lack the record of a deletion, and then takes the entry back from a slave.
+            of(broker).clear();
         }
+        check(broker);
+    }
+
+    private void check(Broker broker) {
         for (Confirmed change : of(broker).values()) {
             if (change.epoch < broker.roleEpoch() && lacks(broker, change) && !givenUp.contains(broker.group())) {
                 throw new InvariantViolation(

@@ -78,7 +78,7 @@ public interface Invariant {
     default void onTableChanged(Broker master, String key) {}
 
     /** An all-ack master tells the administrator that the last change of this entry has succeeded. */
-    default void onChangeConfirmed(Broker master, String key, boolean exists) {}
+    default void onChangeConfirmed(Broker master, int masterEpoch, String key, boolean exists) {}
 
     /** A master has received the slave's request for its table, which confirms what the slave has stored. */
     default void onTableStored(Broker slave) {}

@@ -158,8 +158,8 @@ public final class Invariants {
         each(rule -> rule.onTableChanged(master, key));
     }
 
-    public void onChangeConfirmed(Broker master, String key, boolean exists) {
-        each(rule -> rule.onChangeConfirmed(master, key, exists));
+    public void onChangeConfirmed(Broker master, int masterEpoch, String key, boolean exists) {
+        each(rule -> rule.onChangeConfirmed(master, masterEpoch, key, exists));
     }
 
     public void onTableStored(Broker slave) {

@@ -80,6 +80,7 @@ public enum JobKind implements Executor {
     SERVE_QUEUES(DISK, "a request for queues"),
 
     // Broker metadata.
+    /** The jobs of tables add the table's name to their activity. */
     COPY_STORED_TABLE(DISK, 200, "the replication"),
     COPY_MEMORY_TABLE(NETWORK, 200, "the replication"),
     COPY_OFFSETS(DISK, 200, "the replication of consumer offsets"),

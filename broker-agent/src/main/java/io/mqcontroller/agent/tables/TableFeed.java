@@ -5,6 +5,7 @@ import io.mqcontroller.agent.core.ledger.Outcome;
 import io.mqcontroller.agent.core.ledger.SlaveLedger;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -247,7 +248,7 @@ public final class TableFeed {
         // A poll that has arrived during the end would wait for ever.
         term.requireCurrent();
         Revision now = new Revision(history, replica.number());
-        for (Poll poll : polls.values()) {
+        for (Poll poll : List.copyOf(polls.values())) {
             if (!poll.request().waits()
                     || !poll.request().known().equals(now)
                     || slaves.nowMs() - poll.atMs() > POLL_MS) {

@@ -39,6 +39,6 @@ class AdmissionGoldenTest {
                 .getExtFields()
                 .forEach((name, value) ->
                         facts.add("response field " + name, value.equals(process) ? "PROCESS" : value));
-        facts.assertCompatible("authenticator-frames");
+        facts.assertCompatible("admission-frames");
     }
 }

@@ -148,8 +148,8 @@ class LostPagesTest extends StoreScenario {
         replica.store().deleteTopics(Set.of(topic));
         messages.forget(topic);
         // New files have none of the old pages.
-        versions.forEach(files ->
-                files.keySet().removeIf(file -> file.getParent().getParent().endsWith(topic)));
+        versions.forEach(files -> files.keySet()
+                .removeIf(file -> file.resolve("../..").normalize().endsWith(topic)));
     }
 
     private void forgetSyncedPoint(History history) throws IOException {

@@ -100,8 +100,8 @@ public interface ControllerService {
     /** Closes open losses without recovering them. Answered with those that were open. */
     CompletionStage<Reply<List<MessageLoss>>> dismissLosses(DismissLosses request);
 
-    /** Finds the connection on which the replica's agent serves requests for its truncated messages. */
-    CompletionStage<Reply<ConnectionId>> locateTruncations(ReplicaRef replica);
+    /** Finds the connection of a replica's agent, for a message that the leader only relays. */
+    CompletionStage<Reply<ConnectionId>> locateAgent(ReplicaRef replica);
 
     /** Commits a decision that changes nothing, to find out how long it takes. */
     CompletionStage<Reply<Boolean>> commitNothing();

@@ -139,8 +139,8 @@ public final class LoopService implements ControllerService {
     }
 
     @Override
-    public CompletionStage<Reply<ConnectionId>> locateTruncations(ReplicaRef request) {
-        return ask(RequestHandler::locateTruncations, request);
+    public CompletionStage<Reply<ConnectionId>> locateAgent(ReplicaRef request) {
+        return ask(RequestHandler::locateAgent, request);
     }
 
     @Override

@@ -299,10 +299,9 @@ final class RequestHandler {
         resolve("dismissLosses", request.group(), answer).ifPresent(group -> losses.dismiss(group, request, answer));
     }
 
-    void locateTruncations(ControllerService.ReplicaRef replica, Consumer<Reply<ConnectionId>> answer) {
-        resolve("locateTruncations", replica.group(), answer)
-                .ifPresent(group ->
-                        conclude("locateTruncations", agentOf(group, replica.id()), answer, ConnectionId::new));
+    void locateAgent(ControllerService.ReplicaRef replica, Consumer<Reply<ConnectionId>> answer) {
+        resolve("locateAgent", replica.group(), answer)
+                .ifPresent(group -> conclude("locateAgent", agentOf(group, replica.id()), answer, ConnectionId::new));
     }
 
     private Decision<Long> agentOf(BrokerGroup group, BrokerId id) {

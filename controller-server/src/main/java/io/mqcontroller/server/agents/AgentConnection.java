@@ -8,6 +8,7 @@ import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ClientHello;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.LeaderHint;
+import io.mqcontroller.proto.controller.LostCalls;
 import io.mqcontroller.proto.controller.NodeKind;
 import io.mqcontroller.proto.controller.RelayedTruncationRequest;
 import io.mqcontroller.proto.controller.RelayedTruncationResponse;
@@ -171,6 +172,11 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
     /** Sends the group as it is now. Any thread. */
     void push(RoleView view) {
         push(() -> ServerFrame.newBuilder().setChanged(AgentAnswers.of(view)));
+    }
+
+    /** Any thread. */
+    void push(LostCalls calls) {
+        push(() -> ServerFrame.newBuilder().setLostCalls(calls));
     }
 
     /** Tells an agent which controller leads now; tools don't need it. Any thread. */

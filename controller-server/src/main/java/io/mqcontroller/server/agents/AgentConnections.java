@@ -2,6 +2,7 @@ package io.mqcontroller.server.agents;
 
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.RoleView;
+import io.mqcontroller.proto.controller.LostCalls;
 import io.mqcontroller.proto.controller.TruncationRequest;
 import io.mqcontroller.proto.controller.TruncationResponse;
 import io.mqcontroller.raft.core.NodeId;
@@ -30,6 +31,14 @@ public final class AgentConnections {
         observer.onPush(connection != null);
         if (connection != null) {
             connection.push(view);
+        }
+    }
+
+    /** The calls are lost if the connection is. Their clients then wait for their timeouts. */
+    void push(ConnectionId id, LostCalls calls) {
+        AgentConnection connection = open.get(id);
+        if (connection != null) {
+            connection.push(calls);
         }
     }
 

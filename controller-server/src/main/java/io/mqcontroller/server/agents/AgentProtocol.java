@@ -55,7 +55,7 @@ public final class AgentProtocol {
                 membership,
                 inspector,
                 actions,
-                new TruncationRelay(service, connections, actions),
+                connections,
                 access,
                 tls,
                 version,

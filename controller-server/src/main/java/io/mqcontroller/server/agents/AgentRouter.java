@@ -63,6 +63,7 @@ final class AgentRouter {
     private final MembershipRequests membership;
     private final OperatorRequests operators;
     private final OperatorActions actions;
+    private final AgentConnections connections;
     private final TruncationRelay truncations;
     private final AccessControl access;
     private final String version;
@@ -74,7 +75,7 @@ final class AgentRouter {
             ControllerMembership membership,
             NodeInspector inspector,
             OperatorActions actions,
-            TruncationRelay truncations,
+            AgentConnections connections,
             AccessControl access,
             PortTls tls,
             String version,
@@ -86,7 +87,8 @@ final class AgentRouter {
         this.access = access;
         operators = new OperatorRequests(service, members, membership, inspector, actions, access, tls, version);
         this.actions = actions;
-        this.truncations = truncations;
+        this.connections = connections;
+        truncations = new TruncationRelay(service, connections, actions);
         this.version = version;
         this.maxSlaves = maxSlaves;
         AgentRequests.prepare();
@@ -247,6 +249,12 @@ final class AgentRouter {
                         answer,
                         service.brokerEnded(requests.brokerEnded(frame.getBrokerEnded())),
                         AgentAnswers::assessed);
+            case LOST_CALLS ->
+                answer(
+                        answer,
+                        service.locateAgent(requests.successor(frame.getLostCalls())),
+                        (done, successor) ->
+                                connections.push(successor, frame.getLostCalls().getCalls()));
             case STARTING ->
                 answer(
                         answer,

@@ -22,6 +22,7 @@ final class ClientRights {
                     HEARTBEAT,
                     ALTER_SYNC_STATE_SET,
                     BROKER_ENDED,
+                    LOST_CALLS,
                     STARTING,
                     TRUNCATION -> Right.BROKER;
             // Agents let the controller choose; who names the new master is an operator.
@@ -42,6 +43,7 @@ final class ClientRights {
             case ALTER_SYNC_STATE_SET ->
                 Optional.of(frame.getAlterSyncStateSet().getGroup());
             case BROKER_ENDED -> Optional.of(frame.getBrokerEnded().getGroup());
+            case LOST_CALLS -> Optional.of(frame.getLostCalls().getGroup());
             case STARTING -> Optional.of(frame.getStarting().getGroup());
             case ELECT_MASTER -> Optional.of(frame.getElectMaster().getGroup());
             case GROUP -> Optional.of(frame.getGroup().getGroup());
@@ -67,6 +69,7 @@ final class ClientRights {
             case ALTER_SYNC_STATE_SET ->
                 claim(frame, frame.getAlterSyncStateSet().getBrokerId(), "");
             case BROKER_ENDED -> claim(frame, frame.getBrokerEnded().getBrokerId(), "");
+            case LOST_CALLS -> claim(frame, frame.getLostCalls().getBrokerId(), "");
             case ELECT_MASTER -> claim(frame, frame.getElectMaster().getBrokerId(), "");
             default -> ReplicaClaim.NONE;
         };

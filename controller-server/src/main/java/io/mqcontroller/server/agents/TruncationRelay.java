@@ -48,7 +48,7 @@ final class TruncationRelay {
         TruncationRequest request = asked.getRequest().toBuilder()
                 .setCallerAuthenticated(Right.OPERATE.isHeldBy(caller.role()))
                 .build();
-        return service.locateTruncations(requests.replica(asked)).thenCompose(reply -> {
+        return service.locateAgent(requests.replica(asked)).thenCompose(reply -> {
             if (!(reply instanceof Reply.Done<ConnectionId> located)) {
                 return CompletableFuture.completedFuture(Replies.of(reply, (frame, connection) -> {}));
             }

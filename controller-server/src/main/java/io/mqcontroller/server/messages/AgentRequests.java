@@ -43,6 +43,7 @@ import io.mqcontroller.proto.controller.ElectMasterRequest;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.GroupsRequest;
 import io.mqcontroller.proto.controller.HeartbeatRequest;
+import io.mqcontroller.proto.controller.LostCallsRequest;
 import io.mqcontroller.proto.controller.PauseElectionsRequest;
 import io.mqcontroller.proto.controller.RegisterRequest;
 import io.mqcontroller.proto.controller.ReplicaHealth;
@@ -347,6 +348,10 @@ public final class AgentRequests {
 
     public ReplicaRef replica(ReplicaTruncationRequest request) throws BadRequestException {
         return new ReplicaRef(groupRef(request.getGroup()), id("broker_id", request.getBrokerId()));
+    }
+
+    public ReplicaRef successor(LostCallsRequest request) throws BadRequestException {
+        return new ReplicaRef(groupRef(request.getGroup()), id("successor", request.getSuccessor()));
     }
 
     /** Whether the request leaves the truncated messages as they are. Only a resend and a rebuild have a dry run. */

@@ -94,8 +94,7 @@ class MessageLossTest {
 
     private CoreHarness.Answer<ConnectionId> locate(long id) {
         return h.ask(
-                RequestHandler::locateTruncations,
-                new ControllerService.ReplicaRef(CoreHarness.ref("g"), new BrokerId(id)));
+                RequestHandler::locateAgent, new ControllerService.ReplicaRef(CoreHarness.ref("g"), new BrokerId(id)));
     }
 
     @Test

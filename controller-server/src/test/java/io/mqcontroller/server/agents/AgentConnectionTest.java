@@ -33,6 +33,9 @@ import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.GroupRequest;
 import io.mqcontroller.proto.controller.GroupView;
 import io.mqcontroller.proto.controller.HeartbeatRequest;
+import io.mqcontroller.proto.controller.LostCall;
+import io.mqcontroller.proto.controller.LostCalls;
+import io.mqcontroller.proto.controller.LostCallsRequest;
 import io.mqcontroller.proto.controller.MembersRequest;
 import io.mqcontroller.proto.controller.MembershipRequest;
 import io.mqcontroller.proto.controller.NextBrokerIdRequest;
@@ -341,10 +344,33 @@ class AgentConnectionTest {
         }
         // A response, not a request: see TruncationRelayTest.
         served.add(ClientFrame.KindCase.TRUNCATION);
+        // Its response follows a push: see lostCallsArePushedToTheSuccessor.
+        served.add(ClientFrame.KindCase.LOST_CALLS);
         assertEquals(EnumSet.allOf(ClientFrame.KindCase.class), served);
         assertEquals(11, agent.service.calls.size());
         ControllerService.Register register = (ControllerService.Register) agent.service.calls.get(2);
         assertTrue(register.agent());
+    }
+
+    @Test
+    void lostCallsArePushedToTheSuccessor() {
+        AgentChannel agent = AgentChannel.greeted();
+        LostCalls calls = LostCalls.newBuilder()
+                .addCalls(LostCall.newBuilder().setKind(LostCall.Kind.PULL).setNumber(7))
+                .build();
+
+        agent.send(request()
+                .setLostCalls(LostCallsRequest.newBuilder()
+                        .setGroup(GROUP)
+                        .setBrokerId(1)
+                        .setSuccessor(2)
+                        .setCalls(calls))
+                .build());
+
+        List<ServerFrame> frames = List.of(agent.receive(), agent.receive());
+        assertTrue(frames.stream().anyMatch(frame -> frame.getLostCalls().equals(calls) && frame.getRequestId() == 0));
+        assertTrue(frames.stream().anyMatch(frame -> frame.getStatus().getCode() == StatusCode.OK));
+        assertEquals(new BrokerId(2), ((ControllerService.ReplicaRef) agent.service.calls.get(0)).id());
     }
 
     @Test

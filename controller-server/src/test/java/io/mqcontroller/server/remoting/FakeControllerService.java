@@ -192,7 +192,7 @@ public final class FakeControllerService implements ControllerService {
     }
 
     @Override
-    public CompletionStage<Reply<ConnectionId>> locateTruncations(ReplicaRef request) {
+    public CompletionStage<Reply<ConnectionId>> locateAgent(ReplicaRef request) {
         return answer(request, agentConnection);
     }
 

@@ -114,6 +114,11 @@ public final class Companion implements AutoCloseable {
         return heart.revokedEpoch();
     }
 
+    /** Empty before the first companion has been started. */
+    public Optional<OpenCalls> calls() {
+        return Optional.ofNullable(heart.pulse()).map(Pulse::calls);
+    }
+
     /** The address of the {@link NameServerTunnel} to this name server, while the companion runs. */
     public Optional<String> tunnelTo(String nameServer) {
         return Optional.ofNullable(tunnels.get(nameServer));

@@ -1,14 +1,17 @@
 package io.mqcontroller.agent.companion;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.mqcontroller.agent.core.LostCall;
 import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.runtime.ControllerAccess;
+import io.mqcontroller.agent.runtime.LostCallCodec;
 import io.mqcontroller.proto.controller.BrokerEndedRequest;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.GroupReply;
 import io.mqcontroller.proto.controller.GroupRequest;
 import io.mqcontroller.proto.controller.GroupView;
+import io.mqcontroller.proto.controller.LostCallsRequest;
 import io.mqcontroller.proto.controller.Redundancy;
 import io.mqcontroller.proto.controller.ReplicaView;
 import io.mqcontroller.proto.controller.ServerFrame;
@@ -89,6 +92,24 @@ public final class EndReport implements AutoCloseable {
                         .setGroup(group)
                         .setBrokerId(will.brokerId())
                         .setMasterEpoch(will.masterEpoch())));
+    }
+
+    /** Has the leader pass these calls to the {@link #successor}. It is tried once, because clients also have their timeouts. */
+    public void handOver(List<LostCall> calls) {
+        long successor = masterId();
+        for (int from = 0; from < calls.size(); from += LostCallCodec.MAX_PER_MESSAGE) {
+            send(ClientFrame.newBuilder()
+                    .setLostCalls(LostCallsRequest.newBuilder()
+                            .setGroup(group)
+                            .setBrokerId(will.brokerId())
+                            .setSuccessor(successor)
+                            .setCalls(LostCallCodec.encode(calls.subList(
+                                    from, Math.min(calls.size(), from + LostCallCodec.MAX_PER_MESSAGE))))));
+        }
+    }
+
+    private synchronized long masterId() {
+        return newest.getMaster();
     }
 
     private void send(ClientFrame.Builder content) {

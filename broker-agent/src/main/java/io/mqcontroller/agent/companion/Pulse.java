@@ -29,12 +29,19 @@ public final class Pulse {
     private static final int BEATS_AT = 0;
     private static final int REVOKED_AT = Long.BYTES;
     private static final int TUNNELS_AT = 2 * Long.BYTES;
-    private static final int SIZE = TUNNELS_AT + TUNNELS * Long.BYTES;
+    private static final int CALLS_AT = TUNNELS_AT + TUNNELS * Long.BYTES;
+    private static final int SIZE = CALLS_AT + OpenCalls.BYTES;
 
     private final MappedByteBuffer memory;
+    private final OpenCalls calls;
 
     private Pulse(MappedByteBuffer memory) {
         this.memory = memory;
+        calls = new OpenCalls(memory.slice(CALLS_AT, OpenCalls.BYTES));
+    }
+
+    public OpenCalls calls() {
+        return calls;
     }
 
     /** Makes an empty file for it. */

@@ -46,6 +46,7 @@ public enum JobKind implements Executor {
     FORWARD(NETWORK, "the forwarding of requests"),
     FORWARD_AT_STOP(NETWORK, "the forwarding of a stopping broker's requests"),
     MOVE_CLIENTS(NETWORK, "the move of clients to the next master"),
+    ANSWER_LOST_CALLS(URGENT, "the responses to a killed master's calls"),
     LOOK_UP_MASTER(NETWORK, "the lookup of the master"),
     NOTIFY_CONSUMERS(NETWORK, "a notice to consumers"),
     CLIENT_TIMER(URGENT, "a deferred step of a client's request"),

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq;
 
+import io.mqcontroller.agent.companion.OpenCalls;
 import io.mqcontroller.agent.rocketmq.forwarding.GroupMembers;
 import io.mqcontroller.agent.rocketmq.forwarding.RouteHandover;
 import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
@@ -101,6 +102,11 @@ final class BrokerAddresses {
     long revokedEpoch() {
         Optional<BrokerCompanion> running = companion;
         return running.isPresent() ? running.get().revokedEpoch() : 0;
+    }
+
+    /** The table in which calls outlive this process; empty without a companion. */
+    Optional<OpenCalls> openCalls() {
+        return companion.flatMap(BrokerCompanion::calls);
     }
 
     Optional<String> tunnelTo(String nameServer) {

@@ -85,6 +85,7 @@ final class ClientAssembly {
                 ports.connections(),
                 fencing.writes()::mayBegin,
                 ProxyForwarder.of(broker.getNettyClientConfig(), broker.getBrokerConfig()),
+                addresses::openCalls,
                 config.get(AgentKeys.RELAY_SENDS_AT_STOP_MS),
                 Clock::monotonicMs);
         toClients = new AgentBroker2Client(broker, forwarding::expectsClients);
@@ -111,6 +112,7 @@ final class ClientAssembly {
                 forwarding.admission().sends(),
                 deliveries,
                 ports.connections()::census,
+                ports.connections()::takeWasted,
                 ports.connections().descriptors(),
                 authentication.replicationProbe(),
                 agent);

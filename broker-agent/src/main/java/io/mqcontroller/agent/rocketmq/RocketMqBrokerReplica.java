@@ -4,6 +4,7 @@ import io.mqcontroller.agent.core.AckRule;
 import io.mqcontroller.agent.core.BrokerRelease;
 import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.EpochHistory;
+import io.mqcontroller.agent.core.LostCall;
 import io.mqcontroller.agent.core.SlaveProgress;
 import io.mqcontroller.agent.core.Unfitness;
 import io.mqcontroller.agent.core.Unfitness.Code;
@@ -248,6 +249,11 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     @Override
     public void onMasterKnown(String address) {
         forwarding.onMasterKnown(address);
+    }
+
+    @Override
+    public void answerLostCalls(List<LostCall> calls) {
+        forwarding.answerLostCalls(calls);
     }
 
     @Override

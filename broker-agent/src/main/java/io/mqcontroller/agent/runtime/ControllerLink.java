@@ -135,6 +135,8 @@ final class ControllerLink implements AutoCloseable {
                 truncations.ifPresent(handler -> handler.handle(
                         relayed.getRequest(),
                         response -> send(number, ControllerCodec.relayed(relayed.getRelayId(), response))));
+            } else if (frame.hasLostCalls()) {
+                replica.answerLostCalls(LostCallCodec.decode(frame.getLostCalls()));
             } else if (frame.hasLeader()) {
                 onLeader(frame.getLeader());
             }

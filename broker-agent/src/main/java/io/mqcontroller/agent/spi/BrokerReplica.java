@@ -3,6 +3,7 @@ package io.mqcontroller.agent.spi;
 import io.mqcontroller.agent.core.AckRule;
 import io.mqcontroller.agent.core.BrokerRelease;
 import io.mqcontroller.agent.core.CommitRule;
+import io.mqcontroller.agent.core.LostCall;
 import io.mqcontroller.agent.core.SlaveProgress;
 import io.mqcontroller.agent.core.Unfitness;
 import io.mqcontroller.agent.core.comparison.ComparisonOrder;
@@ -125,6 +126,11 @@ public interface BrokerReplica {
     /** Tells the address of a newly elected master, which may be this broker. Precedes the role switch, and also comes during a stop. */
     default void onMasterKnown(String address) {
         // A broker that forwards nothing.
+    }
+
+    /** Takes calls that the previous master had open when it exited. Any thread; must not block. */
+    default void answerLostCalls(List<LostCall> calls) {
+        // Their clients wait for their timeouts.
     }
 
     /**

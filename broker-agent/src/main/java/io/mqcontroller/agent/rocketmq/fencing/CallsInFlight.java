@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.NullMarked;
@@ -36,6 +37,7 @@ public final class CallsInFlight extends ChannelOutboundHandlerAdapter {
 
     private final Set<Integer> expectingSecondResponse = new LinkedHashSet<>();
     private volatile ChannelFuture lastWrite;
+    private volatile @Nullable IntConsumer observer;
 
     /** Follows one request. */
     @FunctionalInterface
@@ -111,6 +113,13 @@ public final class CallsInFlight extends ChannelOutboundHandlerAdapter {
         calls.computeIfAbsent(request.getOpaque(), id -> new ArrayDeque<>(1)).add(listener);
     }
 
+    /** The first observer of a connection gets the request id of each response that passes, also of a long poll. */
+    public void observeResponses(IntConsumer first) {
+        if (observer == null) {
+            observer = first;
+        }
+    }
+
     /** To be called before a response to a request whose processor may respond too. */
     public synchronized void dropSecondResponseTo(RemotingCommand request) {
         expectingSecondResponse.add(request.getOpaque());
@@ -135,6 +144,10 @@ public final class CallsInFlight extends ChannelOutboundHandlerAdapter {
             } else if (isSecond(response.getOpaque())) {
                 promise.trySuccess();
                 return;
+            }
+            IntConsumer present = observer;
+            if (present != null) {
+                present.accept(response.getOpaque());
             }
         }
         ctx.writeAndFlush(message, promise);

@@ -104,6 +104,11 @@ public final class WriteAnswers {
         return answer(request, ResponseCode.SYSTEM_ERROR, UNKNOWN + why);
     }
 
+    /** The same without its number, for a request that this broker has not received. */
+    public static RemotingCommand unknown(String why) {
+        return RemotingCommand.createResponseCommand(ResponseCode.SYSTEM_ERROR, UNKNOWN + why);
+    }
+
     public static boolean isOvertaken(RemotingCommand response) {
         return (UNKNOWN + OVERTAKEN).equals(response.getRemark());
     }

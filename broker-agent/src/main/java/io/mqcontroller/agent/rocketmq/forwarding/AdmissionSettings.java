@@ -6,6 +6,7 @@ import io.mqcontroller.agent.core.admission.Deadlines;
 import io.mqcontroller.agent.core.admission.ProducerTimeouts;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -30,14 +31,22 @@ public record AdmissionSettings(
         };
     }
 
-    /** The timeout that the operator has given for this send's producer. */
-    OptionalLong producerTimeoutMs(Call.Arrival arrival) {
+    /**
+     * The timeout that the operator has given for this send's producer.
+     *
+     * @param hasDefault tells the groups that have shown RocketMQ's default timeout
+     */
+    OptionalLong producerTimeoutMs(Call.Arrival arrival, Predicate<String> hasDefault) {
         if (!arrival.isProducersSend()) {
             return OptionalLong.empty();
         }
         String group = SendField.GROUP.in(arrival.request());
-        // A consumer returns messages through that group, with the default timeout.
-        return producers.of(group, group.equals(MixAll.CLIENT_INNER_PRODUCER_GROUP) || arrival.isFromGrpcClient());
+        // A consumer returns messages through the inner group, with the default timeout.
+        return producers.of(
+                group,
+                group.equals(MixAll.CLIENT_INNER_PRODUCER_GROUP)
+                        || arrival.hasTimeoutPerAttempt()
+                        || hasDefault.test(group));
     }
 
     /** A request does not carry its client's timeout. An operator who lets a send wait longer has clients that do. */

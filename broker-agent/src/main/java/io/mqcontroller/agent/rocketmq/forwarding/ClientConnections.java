@@ -60,17 +60,20 @@ public final class ClientConnections implements RequestPipeline {
 
     private final LongSupplier nowMs;
     private final Map<Channel, Usage> connections = new ConcurrentHashMap<>();
+    private final NewConnections young;
     private final Set<Channel> listeners = ConcurrentHashMap.newKeySet();
     private final DescriptorGuard descriptors = DescriptorGuard.ofThisProcess(connections::size);
 
     /** @param nowMs a monotonic clock */
     public ClientConnections(LongSupplier nowMs) {
         this.nowMs = nowMs;
+        young = new NewConnections(nowMs);
     }
 
     @Override
     public void execute(ChannelHandlerContext ctx, RemotingCommand request) {
         usageOf(ctx.channel()).onRequest(request);
+        young.onRequest(ctx.channel(), request);
         if (AgentRequest.isReserved(request.getCode())
                 && ctx.channel().remoteAddress() instanceof InetSocketAddress remote) {
             descriptors.onAgentRequest(remote.getAddress());
@@ -133,6 +136,11 @@ public final class ClientConnections implements RequestPipeline {
         return select(usage -> !usage.isApplication());
     }
 
+    /** Names the client's host for each connection that {@link NewConnections} has found wasted since the last call. */
+    public List<String> takeWasted() {
+        return young.takeWasted().stream().map(ClientConnections::hostOf).toList();
+    }
+
     /** Visits every connection. Brokers and tools without TLS count too, because a port that requires it would reject them. */
     public ClientCensus census() {
         return new ClientCensus(
@@ -186,6 +194,7 @@ public final class ClientConnections implements RequestPipeline {
             }
             // First, so that the connection has an event loop.
             ctx.fireChannelRead(accepted);
+            young.onAccepted(client);
             usageOf(client);
         }
     }

@@ -1,5 +1,7 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import io.mqcontroller.agent.companion.OpenCalls;
+import io.mqcontroller.agent.core.LostCall;
 import io.mqcontroller.agent.core.admission.Availability;
 import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.jobs.TaskQueue;
@@ -13,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.jspecify.annotations.NullMarked;
@@ -41,6 +44,8 @@ public final class ClientForwarding {
     private final RequestAdmission admission;
     private final ClientSessions sessions;
     private final ClientConnections connections;
+    private final CallJournal journal;
+    private final LostCalls lostCalls;
     private final TaskQueue sweeper = new TaskQueue(JobKind.MOVE_CLIENTS);
 
     private volatile long formerMasterUntilMs = Long.MIN_VALUE;
@@ -57,6 +62,7 @@ public final class ClientForwarding {
             ClientConnections connections,
             BooleanSupplier hasPermit,
             Forwarder forwarder,
+            Supplier<Optional<OpenCalls>> openCalls,
             long relayMs,
             LongSupplier nowMs) {
         this.broker = broker;
@@ -66,10 +72,11 @@ public final class ClientForwarding {
         this.nowMs = nowMs;
         this.forwarder = forwarder;
         masters = new MasterLookup(broker, hasPermit, () -> stopping);
-
+        journal = new CallJournal(openCalls, nowMs);
+        lostCalls = new LostCalls(nowMs, new TaskQueue(JobKind.ANSWER_LOST_CALLS)::offerAfter);
         admission = new RequestAdmission(broker, this, nowMs);
         relay = new Relay(forwarder, masters, broker::logTip, admission, nowMs);
-        sessions = new ClientSessions(relay, admission::unfinishedSends);
+        sessions = new ClientSessions(relay, lostCalls.processes(), admission::unfinishedSends);
     }
 
     public RequestAdmission admission() {
@@ -91,8 +98,19 @@ public final class ClientForwarding {
         };
     }
 
-    void onSend(ChannelHandlerContext client) {
+    /** Takes a producer's send once it is authenticated. */
+    void onSend(ChannelHandlerContext client, RemotingCommand send) {
         connections.onSend(client);
+        lostCalls.processes().onSend(client.channel(), send);
+    }
+
+    CallJournal journal() {
+        return journal;
+    }
+
+    /** Does not wait. */
+    public void answerLostCalls(List<LostCall> calls) {
+        lostCalls.onHandOver(calls);
     }
 
     Optional<String> master() {

@@ -35,6 +35,7 @@ final class ClientSessions {
     private static final long MAX_REST_MS = 250;
 
     private final Relay relay;
+    private final ClientProcesses processes;
     private final IntSupplier waitingSends;
     private final Map<Channel, CompletableFuture<Void>> waiting = new ConcurrentHashMap<>();
     private final Queue<Channel> order = new ConcurrentLinkedQueue<>();
@@ -44,7 +45,8 @@ final class ClientSessions {
     /** @param group the first of the client's consumer groups; empty for a producer */
     private record Heartbeat(ChannelHandlerContext client, RemotingCommand request, String group) {}
 
-    ClientSessions(Relay relay, IntSupplier waitingSends) {
+    ClientSessions(Relay relay, ClientProcesses processes, IntSupplier waitingSends) {
+        this.processes = processes;
         this.waitingSends = waitingSends;
         this.relay = relay;
     }
@@ -136,6 +138,7 @@ final class ClientSessions {
                 .min(Comparator.naturalOrder())
                 .orElse("");
         Channel channel = client.channel();
+        processes.onHeartbeat(channel, content);
         heartbeats.put(channel, new Heartbeat(client, request, group));
         if (channel.attr(WATCHED).setIfAbsent(true) == null || !channel.isActive()) {
             channel.closeFuture().addListener(closed -> heartbeats.remove(channel));

@@ -1,9 +1,12 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import io.mqcontroller.agent.core.LostCall;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.util.AttributeKey;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
 import org.apache.rocketmq.common.sysflag.PullSysFlag;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -14,6 +17,8 @@ import org.jspecify.annotations.NullMarked;
 final class LongPolls {
     private static final AttributeKey<Boolean> RESETS = AttributeKey.valueOf("mqagent-resets");
     private static final String REMARK = "this broker has no master that could serve the request; poll again";
+    private static final Pattern FLAGS = Pattern.compile("\\d{1,9}");
+    private static final Pattern POSITIVE = Pattern.compile("[1-9]\\d*");
 
     private LongPolls() {}
 
@@ -22,7 +27,34 @@ final class LongPolls {
         if (!waits(kind, poll)) {
             return RemotingCommand.createResponseCommand(ResponseCode.SYSTEM_BUSY, REMARK);
         }
-        String offset = RequestKind.field(poll, "queueOffset");
+        return emptyResponse(lostKindOf(kind), RequestKind.field(poll, "queueOffset"));
+    }
+
+    /** Describes a poll for the case that this broker exits before its response. */
+    static LostCall asLost(RequestKind kind, RemotingCommand poll, long session) {
+        OptionalLong offset = kind == RequestKind.PULL ? queueOffsetOf(poll) : OptionalLong.of(0);
+        LostCall.Kind lost = waits(kind, poll) && offset.isPresent() ? lostKindOf(kind) : LostCall.Kind.OTHER;
+        return new LostCall(lost, poll.getOpaque(), 0, session, 0, offset.orElse(0));
+    }
+
+    private static OptionalLong queueOffsetOf(RemotingCommand pull) {
+        try {
+            return OptionalLong.of(Long.parseLong(RequestKind.field(pull, "queueOffset")));
+        } catch (NumberFormatException malformed) {
+            return OptionalLong.empty();
+        }
+    }
+
+    private static LostCall.Kind lostKindOf(RequestKind poll) {
+        return switch (poll) {
+            case PULL -> LostCall.Kind.PULL;
+            case POP_NOTICE -> LostCall.Kind.POP_NOTICE;
+            default -> LostCall.Kind.POP;
+        };
+    }
+
+    /** @param offset the queue offset at which a pull continues */
+    static RemotingCommand emptyResponse(LostCall.Kind kind, String offset) {
         return switch (kind) {
             case PULL ->
                 response(
@@ -61,10 +93,10 @@ final class LongPolls {
 
     private static boolean waits(RequestKind kind, RemotingCommand poll) {
         if (kind != RequestKind.PULL) {
-            return RequestKind.field(poll, "pollTime").matches("[1-9]\\d*");
+            return POSITIVE.matcher(RequestKind.field(poll, "pollTime")).matches();
         }
         String flags = RequestKind.field(poll, "sysFlag");
-        return flags.matches("\\d{1,9}") && PullSysFlag.hasSuspendFlag(Integer.parseInt(flags));
+        return FLAGS.matcher(flags).matches() && PullSysFlag.hasSuspendFlag(Integer.parseInt(flags));
     }
 
     /** How long the client lets a broker hold this poll. */

@@ -6,6 +6,7 @@ import io.mqcontroller.agent.core.admission.Availability;
 import io.mqcontroller.agent.core.admission.ClientRequest.Type;
 import io.mqcontroller.agent.core.admission.Deadlines;
 import io.mqcontroller.agent.core.admission.Deadlines.Deadline;
+import io.mqcontroller.agent.core.admission.DefaultProducers;
 import io.mqcontroller.agent.core.admission.Verdict;
 import io.mqcontroller.agent.core.health.SendOutcome;
 import io.mqcontroller.agent.jobs.OwnThread;
@@ -52,6 +53,7 @@ public final class RequestAdmission {
     private final LongSupplier nowMs;
     private final AdmissionQueue<Call> queue;
     private final Deadlines deadlines = new Deadlines();
+    private final DefaultProducers defaultProducers = new DefaultProducers();
     private final FailedAttempts failedAttempts = new FailedAttempts();
     private final SendCounter sends = new SendCounter();
     private final WakeUpBatch wakeUps = new WakeUpBatch();
@@ -152,7 +154,7 @@ public final class RequestAdmission {
     void onArrival(Call.Arrival arrival) {
         Optional<EarlierAttempt> lost = RepeatedSend.restore(arrival.request());
         int code = arrival.request().getCode();
-        OptionalLong knownTimeoutMs = settings.producerTimeoutMs(arrival);
+        OptionalLong knownTimeoutMs = settings.producerTimeoutMs(arrival, this::hasDefaultTimeout);
         Deadline deadline =
                 assignDeadline(arrival, knownTimeoutMs.orElse(settings.clientTimeoutMs(arrival.kind(), code)));
         Call call = new Call(arrival, settings.typeOf(arrival.kind(), code), deadline, knownTimeoutMs.isPresent());
@@ -162,8 +164,19 @@ public final class RequestAdmission {
         }
         if (call.isAnsweredByDeadline()) {
             CallsInFlight.of(arrival.channel()).add(arrival.request(), new Responses(call));
+            forwarding.journal().onCall(arrival.kind(), arrival.channel(), arrival.request());
         }
         report(() -> queue.onArrival(call));
+    }
+
+    private synchronized boolean hasDefaultTimeout(String producerGroup) {
+        return defaultProducers.contains(producerGroup, nowMs.getAsLong());
+    }
+
+    private synchronized void onGivenUp(Call send) {
+        long now = nowMs.getAsLong();
+        defaultProducers.onAbandoned(
+                SendField.GROUP.in(send.request()), now - send.deadline().arrivedMs(), now);
     }
 
     private synchronized Deadline assignDeadline(Call.Arrival arrival, long timeoutMs) {
@@ -197,6 +210,9 @@ public final class RequestAdmission {
 
         @Override
         public void onClose() {
+            if (call.hasKnownTimeout()) {
+                onGivenUp(call);
+            }
             if (call.attempts().isServedHere()) {
                 call.countIn(sends, SendOutcome.ABANDONED, null);
                 rememberForRetry(call, true);
@@ -315,7 +331,7 @@ public final class RequestAdmission {
             throws Exception {
         Call call = attempt.decision.request();
         if (call.arrival().isProducersSend()) {
-            forwarding.onSend(ctx);
+            forwarding.onSend(ctx, call.request());
         }
         if (call.type() == Type.OTHER) {
             return local.processRequest(ctx, call.request());

@@ -5,8 +5,10 @@ import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.core.ReplicaView;
 import io.mqcontroller.agent.core.health.CheckFailure;
 import io.mqcontroller.agent.core.health.ClientCensus;
+import io.mqcontroller.agent.core.health.ConnectionStorms;
 import io.mqcontroller.agent.core.health.HealthReport;
 import io.mqcontroller.agent.core.health.OverdueAges;
+import io.mqcontroller.agent.core.health.SendTally;
 import io.mqcontroller.agent.core.health.SendWindow;
 import io.mqcontroller.agent.core.health.SyncWaits;
 import io.mqcontroller.agent.jobs.Job;
@@ -38,12 +40,14 @@ public final class HealthMonitor {
     private final SendCounter sends;
     private final Deliveries deliveries;
     private final Supplier<ClientCensus> census;
+    private final Supplier<List<String>> wastedConnections;
     private final DescriptorGuard descriptors;
     private final Supplier<BrokerAgent> agent;
     private final AddressChecks addresses;
     private final JobScope jobs = new JobScope();
     private final Job sampling = jobs.add(JobKind.SAMPLE_HEALTH);
     private final SendWindow window = SendWindow.ofSends();
+    private final ConnectionStorms storms = new ConnectionStorms(Clock.monotonicMs());
     private final SyncWaits syncs = new SyncWaits();
     private final RepeatedChecks<ReplicaView> replicas;
     private final RepeatedChecks<String> nameServers;
@@ -59,6 +63,7 @@ public final class HealthMonitor {
             SendCounter sends,
             Deliveries deliveries,
             Supplier<ClientCensus> census,
+            Supplier<List<String>> wastedConnections,
             DescriptorGuard descriptors,
             ReplicationProbe probe,
             Supplier<BrokerAgent> agent) {
@@ -66,6 +71,7 @@ public final class HealthMonitor {
         this.sends = sends;
         this.deliveries = deliveries;
         this.census = census;
+        this.wastedConnections = wastedConnections;
         this.descriptors = descriptors;
         clients = census.get();
         this.agent = agent;
@@ -189,8 +195,10 @@ public final class HealthMonitor {
 
     private HealthReport.Sends sampleSends(int setEpoch, long nowMs) {
         sends.onOwnLimit(broker.getMessageStoreConfig().getMaxMessageSize());
-        window.observe(sends.total(), setEpoch, nowMs);
-        return window.summary(sends.lastFailure());
+        SendTally total = sends.total();
+        window.observe(total, setEpoch, nowMs);
+        storms.observe(wastedConnections.get(), total.acknowledged(), nowMs);
+        return storms.applyTo(window.summary(sends.lastFailure()));
     }
 
     private void logChanges(HealthReport now) {

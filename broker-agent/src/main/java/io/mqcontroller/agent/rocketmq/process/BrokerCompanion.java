@@ -4,6 +4,7 @@ import io.mqcontroller.agent.companion.Companion;
 import io.mqcontroller.agent.companion.ControllerLinks;
 import io.mqcontroller.agent.companion.EndReport;
 import io.mqcontroller.agent.companion.LastWill;
+import io.mqcontroller.agent.companion.OpenCalls;
 import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.AgentState;
 import io.mqcontroller.agent.core.AgentStatus;
@@ -94,6 +95,10 @@ public final class BrokerCompanion implements AutoCloseable {
     /** Up to which masterEpoch the broker's write permits were ended because it stood still. */
     public long revokedEpoch() {
         return companion.revokedEpoch();
+    }
+
+    public Optional<OpenCalls> calls() {
+        return companion.calls();
     }
 
     /** Has the last will stay as it is: should the broker be killed while it ends, it was master until then. */

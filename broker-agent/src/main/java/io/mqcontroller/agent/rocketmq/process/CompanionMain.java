@@ -6,9 +6,11 @@ import io.mqcontroller.agent.companion.ControllerLinks;
 import io.mqcontroller.agent.companion.EndReport;
 import io.mqcontroller.agent.companion.LastWill;
 import io.mqcontroller.agent.companion.NameServerTunnels;
+import io.mqcontroller.agent.companion.OpenCalls;
 import io.mqcontroller.agent.companion.Pulse;
 import io.mqcontroller.agent.companion.StandstillWatch;
 import io.mqcontroller.agent.core.AddressPlacement;
+import io.mqcontroller.agent.core.LostCall;
 import io.mqcontroller.agent.rocketmq.config.BrokerLogin;
 import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.runtime.ControllerAccess;
@@ -85,7 +87,7 @@ public final class CompanionMain {
             }
             watch.interrupt();
             keepAlive.interrupt();
-            carryOut(will.get(), controllers, processFile, ports, hangs.successorAtKill());
+            carryOut(will.get(), controllers, processFile, ports, pulse.calls(), hangs.successorAtKill());
         }
     }
 
@@ -109,9 +111,16 @@ public final class CompanionMain {
     }
 
     private static void carryOut(
-            LastWill will, ControllerLinks controllers, Path processFile, ClientPorts ports, Optional<String> known)
+            LastWill will,
+            ControllerLinks controllers,
+            Path processFile,
+            ClientPorts ports,
+            OpenCalls calls,
+            Optional<String> known)
             throws IOException, InterruptedException {
         long beganNanos = System.nanoTime();
+        long exitMs = Clock.monotonicMs();
+        boolean handedOver = false;
         long relayMs = will.port().relayMs();
         Optional<String> master = Optional.empty();
         try (EndReport report = new EndReport(will, controllers)) {
@@ -133,6 +142,11 @@ public final class CompanionMain {
                     say("master is " + now.get() + " now, after " + Clock.msSince(beganNanos) + " ms");
                 }
                 master = now;
+                if (!handedOver && report.successor().isPresent()) {
+                    handedOver = true;
+                    // Beside this thread, which carries the first sends now.
+                    start("lost-calls", () -> handOver(calls.lostAt(exitMs, Clock.monotonicMs()), report));
+                }
                 // A client that waits in vain has no time left for another group.
                 boolean successorLikely = Clock.msSince(beganNanos) < ELECTION_MS
                         && report.isDispensable().orElse(true);
@@ -151,6 +165,14 @@ public final class CompanionMain {
             ports.drain(0);
         }
         say(master.isEmpty() ? "no controller has named another master" : "clients have found the new master by now");
+    }
+
+    private static void handOver(List<LostCall> calls, EndReport report) {
+        report.handOver(calls);
+        say("calls that were open at the exit, and that the new master answers: "
+                + calls.stream()
+                        .filter(call -> call.kind() != LostCall.Kind.LAST_SEND)
+                        .count());
     }
 
     private static void tellRoleIsOver(LastWill will) {

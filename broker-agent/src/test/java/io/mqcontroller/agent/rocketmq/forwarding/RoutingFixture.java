@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import io.mqcontroller.agent.companion.OpenCalls;
 import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.admission.ProducerTimeouts;
 import io.mqcontroller.agent.rocketmq.fencing.AnswerGate;
@@ -13,6 +14,7 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.util.concurrent.ImmediateEventExecutor;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
@@ -56,8 +58,15 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
     final BlockingQueue<String> withdrawnFrom = new LinkedBlockingQueue<>();
     final BrokerConfig config = new BrokerConfig();
     final MessageStoreConfig storeConfig = new MessageStoreConfig();
-    final ClientForwarding forwarding =
-            new ClientForwarding(this, new ClientConnections(nowMs::get), writes::mayBegin, this, RELAY_MS, nowMs::get);
+    final OpenCalls openCalls = new OpenCalls(ByteBuffer.allocateDirect(OpenCalls.BYTES));
+    final ClientForwarding forwarding = new ClientForwarding(
+            this,
+            new ClientConnections(nowMs::get),
+            writes::mayBegin,
+            this,
+            () -> Optional.of(openCalls),
+            RELAY_MS,
+            nowMs::get);
     final RequestRouter router = forwarding.router(writes);
     volatile ChannelHandlerContext client = newClient();
 

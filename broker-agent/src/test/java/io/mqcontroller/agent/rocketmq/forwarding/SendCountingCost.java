@@ -1,11 +1,15 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import io.mqcontroller.agent.companion.OpenCalls;
 import io.mqcontroller.agent.core.admission.ClientRequest.Type;
 import io.mqcontroller.agent.core.admission.Deadlines.Deadline;
 import io.mqcontroller.agent.rocketmq.health.SendCounter;
+import io.mqcontroller.agent.runtime.Clock;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ForkJoinPool;
 import java.util.stream.Stream;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -13,10 +17,11 @@ import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.NullMarked;
 
-/** Prints the CPU time that it takes to count an acknowledged send. */
+/** Prints the CPU time that it takes to count an acknowledged send, and to record it in the {@link CallJournal}. */
 @NullMarked
 final class SendCountingCost {
     private static final int SENDS = 200_000;
+    private static final int IN_FLIGHT = 64;
 
     private SendCountingCost() {}
 
@@ -34,7 +39,24 @@ final class SendCountingCost {
             long beganNanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
             calls.forEach(call -> call.countIn(sends, SendCounter.outcomeOf(response), response.getRemark()));
             long tookNanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - beganNanos;
-            System.out.println(tookNanos / sends.total().acknowledged() + " ns for each send");
+            System.out.println("for each send, " + tookNanos / sends.total().acknowledged() + " ns to count it, and "
+                    + journalNanos() / SENDS + " ns to record it");
         }
+    }
+
+    private static long journalNanos() {
+        OpenCalls table = new OpenCalls(ByteBuffer.allocateDirect(OpenCalls.BYTES));
+        CallJournal journal = new CallJournal(() -> Optional.of(table), Clock::monotonicMs);
+        ClientProcesses processes = new ClientProcesses(Clock::monotonicMs, mark -> {});
+        EmbeddedChannel channel = new EmbeddedChannel();
+        RemotingCommand send = LostCallsTest.sendOf("0A00000900011A2B3C4D", 0);
+        long beganNanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+        for (int number = 0; number < SENDS; number++) {
+            send.setOpaque(number);
+            journal.onCall(RequestKind.SEND, channel, send);
+            processes.onSend(channel, send);
+            table.remove(1, number - IN_FLIGHT);
+        }
+        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - beganNanos;
     }
 }

@@ -1,0 +1,60 @@
+package io.mqcontroller.agent.rocketmq.forwarding;
+
+import io.mqcontroller.agent.companion.OpenCalls;
+import io.mqcontroller.agent.core.LostCall;
+import io.mqcontroller.agent.core.LostCall.Kind;
+import io.mqcontroller.agent.rocketmq.fencing.CallsInFlight;
+import io.mqcontroller.agent.rocketmq.forwarding.ClientProcesses.Connection;
+import io.netty.channel.Channel;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.jspecify.annotations.NullMarked;
+
+/** Records each call in the {@link OpenCalls} until its response, so that {@link LostCalls} can answer it after a kill. For any thread. */
+@NullMarked
+final class CallJournal {
+    private final Supplier<Optional<OpenCalls>> table;
+    private final LongSupplier nowMs;
+
+    CallJournal(Supplier<Optional<OpenCalls>> table, LongSupplier nowMs) {
+        this.table = table;
+        this.nowMs = nowMs;
+    }
+
+    /** Takes a poll, or a request that is {@linkplain RequestKind#isAnsweredByDeadline answered by a deadline}. */
+    void onCall(RequestKind kind, Channel channel, RemotingCommand request) {
+        Connection connection = ClientProcesses.find(channel).orElse(null);
+        OpenCalls calls = table.get().orElse(null);
+        // A broker that forwards a request has given it another number, and notices the exit itself.
+        if (connection == null || calls == null || ProxyForwarder.isForwarded(request)) {
+            return;
+        }
+        if (kind.isPoll()) {
+            connection.onPoll();
+        }
+        long session = connection.session();
+        // A poll is answered only on the stronger evidence, because its response moves a consumer.
+        long sender = kind.isPoll() ? 0 : connection.sender();
+        if (session == 0 && sender == 0) {
+            return;
+        }
+        long now = nowMs.getAsLong();
+        int number = request.getOpaque();
+        CallsInFlight.of(channel).observeResponses(answered -> onResponse(connection, answered));
+        calls.add(
+                connection.id(),
+                kind.isPoll()
+                        ? LongPolls.asLost(kind, request, session)
+                        : new LostCall(Kind.OTHER, number, 0, session, sender, 0),
+                now);
+        if (kind == RequestKind.SEND && sender != 0 && !connection.consumes()) {
+            calls.add(connection.id(), new LostCall(Kind.LAST_SEND, number, 0, 0, sender, 0), now);
+        }
+    }
+
+    private void onResponse(Connection connection, int number) {
+        table.get().ifPresent(calls -> calls.remove(connection.id(), number));
+    }
+}

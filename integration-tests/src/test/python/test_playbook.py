@@ -142,6 +142,7 @@ class PlaybookTest(unittest.TestCase):
         for wanted in (False, True):
             conf = self.render(self.inventory(fail_unconfirmed_sends=wanted)).contents['/etc/mqcontroller/broker.conf']
             self.assertEqual(wanted, 'failUnconfirmedSends=true' in conf)
+            self.assertNotIn('producerTimeoutMillis', conf)
 
     def test_only_unlisted_operators_are_revoked(self):
         self.assertEqual('admin operator s\n#!revoked bob\ncarol reader u\n',

@@ -176,6 +176,8 @@ class Renderer:
         # It changes what producers see, so an older inventory does not inherit it.
         if not self.machine.fail_unconfirmed_sends:
             settings.pop('failUnconfirmedSends', None)
+        # It must match the producers' own timeout, which only the inventory can state.
+        settings.pop('producerTimeoutMillis', None)
         if len(self.inventory.replicas(service.group)) < 3:
             settings['minInSyncReplicas'] = 1
         settings.update(service.settings)

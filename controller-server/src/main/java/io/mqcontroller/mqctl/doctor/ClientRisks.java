@@ -19,10 +19,12 @@ record ClientRisks(List<GroupDetails> groups) {
         describe(ConnectedClients::getWithoutTls, "without TLS")
                 .ifPresent(found -> findings.add(Finding.warn("clients", found, TlsModes.REQUIRING_TLS)));
         describe(ConnectedClients::getWithFailoverBug, "of client versions that can prolong a failover")
-                .ifPresent(found -> findings.add(Finding.warn(
-                        "clients",
-                        found,
-                        "use the Java client 5.3.3, or limit concurrent synchronous sends; see docs/applications.md")));
+                .ifPresent(
+                        found -> findings.add(
+                                Finding.warn(
+                                        "clients",
+                                        found,
+                                        "use the Java client 5.3.3, or 5.3.0 for request-reply, or limit concurrent synchronous sends; see docs/applications.md")));
         return findings;
     }
 

@@ -16,7 +16,7 @@ final class FailoverSettings {
         if (client instanceof DefaultMQProducer producer) {
             producer.setSendMsgTimeout(15000);
             producer.setRetryTimesWhenSendFailed(20);
-            producer.setSendMsgMaxTimeoutPerRequest(10000);
+            producer.setRetryTimesWhenSendAsyncFailed(20);
         }
     }
 }

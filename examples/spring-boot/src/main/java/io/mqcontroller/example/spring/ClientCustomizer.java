@@ -1,7 +1,6 @@
 package io.mqcontroller.example.spring;
 
 import org.apache.rocketmq.client.ClientConfig;
-import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.spring.support.DefaultRocketMQListenerContainer;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -26,8 +25,5 @@ class ClientCustomizer implements BeanPostProcessor {
         client.setPollNameServerInterval(500);
         client.setHeartbeatBrokerInterval(1000);
         client.setMqClientApiTimeout(1000);
-        if (client instanceof DefaultMQProducer producer) {
-            producer.setSendMsgMaxTimeoutPerRequest(10000);
-        }
     }
 }

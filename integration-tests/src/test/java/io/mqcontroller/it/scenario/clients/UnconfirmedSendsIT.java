@@ -30,6 +30,7 @@ class UnconfirmedSendsIT {
                 .controllers(1)
                 // RocketMQ's status must precede the request's deadline, and the slave must stay a member.
                 .brokerKey("slaveTimeout", "500")
+                .brokerKey("producerTimeoutMillis", "")
                 .brokerKey("syncFlushTimeout", "20000")
                 .brokerKey("haMaxTimeSlaveNotCatchup", NEVER_MS)
                 .brokerKey("haHousekeepingInterval", NEVER_MS)

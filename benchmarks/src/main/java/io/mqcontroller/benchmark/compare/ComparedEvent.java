@@ -7,6 +7,7 @@ import java.util.Optional;
 
 /** Names the rows of the table, in the order of a round. */
 enum ComparedEvent {
+    PRODUCER_STARTS("the producer starts at its full rate"),
     SLAVE_HANGS("a slave hangs"),
     SLAVE_PARTITIONED("a slave is partitioned"),
     SLAVE_KILLED("a slave is killed"),
@@ -43,7 +44,7 @@ enum ComparedEvent {
 
     boolean strikesMaster() {
         return switch (this) {
-            case SLAVE_HANGS, SLAVE_PARTITIONED, SLAVE_KILLED -> false;
+            case PRODUCER_STARTS, SLAVE_HANGS, SLAVE_PARTITIONED, SLAVE_KILLED -> false;
             default -> true;
         };
     }

@@ -87,9 +87,31 @@ final class EventRounds {
                     group.placeLeader(group.awaitHealthy(), event == ComparedEvent.MACHINE_LOST_WITH_LEADER);
                 }
                 String run = column + " " + event + " #" + (round + 1);
+                if (event == ComparedEvent.PRODUCER_STARTS) {
+                    measureStart(run);
+                    continue;
+                }
                 measure(event, run, prepare(run, settleSeconds), refreshDelayMs(round, options.runs));
                 settleSeconds = options.settleSeconds;
             }
+        }
+    }
+
+    /** In the first round the master is cold too. */
+    private void measureStart(String run) {
+        load.close();
+        group.awaitHealthy();
+        CpuUsage before = CpuUsage.awaitSettledCompilers(Duration.ofSeconds(options.settleSeconds));
+        long startedMs = load.startAtFullRate();
+        boolean recovered = awaitRecovery(startedMs);
+        DisruptionTable.Run result = new DisruptionTable.Run(
+                column, ComparedEvent.PRODUCER_STARTS, before, disruptionSince(startedMs, recovered));
+        table.add(result);
+        print(
+                System.currentTimeMillis(),
+                run + ": " + result + "; failures " + result.disruption().failures());
+        if (!recovered) {
+            load.close();
         }
     }
 
@@ -226,6 +248,7 @@ final class EventRounds {
     /** Waits until the group has reacted to the event, and returns the fault that is to be healed. */
     private MasterFault cause(ComparedEvent event, Broker target) throws IOException {
         return switch (event) {
+            case PRODUCER_STARTS -> throw new IllegalArgumentException("a start is no fault");
             case SLAVE_HANGS, MASTER_HANGS -> strike(Fault.FROZEN, target);
             case SLAVE_PARTITIONED, MASTER_PARTITIONED ->
                 strike(partitionFrom(Objects.requireNonNull(network).allBut(target.host())), target);

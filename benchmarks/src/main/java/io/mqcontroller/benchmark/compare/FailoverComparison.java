@@ -52,7 +52,7 @@ public final class FailoverComparison implements Callable<Integer> {
             split = ",",
             paramLabel = "EVENT",
             description =
-                    "Of ${COMPLETION-CANDIDATES}; by default those up to master-hangs. Partitions and lost machines need root.")
+                    "Of ${COMPLETION-CANDIDATES}; by default those from slave-hangs to master-hangs. Partitions and lost machines need root.")
     private List<ComparedEvent> events =
             List.copyOf(EnumSet.range(ComparedEvent.SLAVE_HANGS, ComparedEvent.MASTER_HANGS));
 
@@ -113,7 +113,9 @@ public final class FailoverComparison implements Callable<Integer> {
     @Option(names = "--minutes", description = "No run begins later after a load's start: ${DEFAULT-VALUE}.")
     private double minutes = 600;
 
-    @Option(names = "--secured", description = "Secures our cluster with mqctl security init. The others stay open.")
+    @Option(
+            names = "--secured",
+            description = "Secures the clusters of our controllers with mqctl security init. The others stay open.")
     private boolean secured;
 
     @Option(
@@ -286,7 +288,7 @@ public final class FailoverComparison implements Callable<Integer> {
         table.remark(
                 column,
                 lost.size() + " of " + acknowledged + " acknowledged messages lost"
-                        + (secured && column.system() == ComparedSystem.OURS ? "; secured" : "")
+                        + (isSecured(column) ? "; secured" : "")
                         + (rounds.secondPromotions ? "; second promotions" : "")
                         + (clientSettings.isEmpty() ? "" : "; clients with " + clientSettings)
                         + (configuration.isEmpty() ? "" : "; with " + configuration));
@@ -317,9 +319,8 @@ public final class FailoverComparison implements Callable<Integer> {
     }
 
     private ReplicaGroup startControlled(TestCluster.Builder builder, Column column) {
-        boolean ours = column.system() == ComparedSystem.OURS;
         Optional<AgedStore> store = column.size().store(System.currentTimeMillis());
-        return new ControllerModeGroup(ReferenceCluster.start(builder, ours && secured, cluster -> {
+        return new ControllerModeGroup(ReferenceCluster.start(builder, isSecured(column), cluster -> {
             List<Broker> brokers = cluster.servers().brokers();
             if (losesMachines()) {
                 cluster.addNameServerBesideEachBroker();
@@ -327,6 +328,10 @@ public final class FailoverComparison implements Callable<Integer> {
             store.ifPresent(aged -> brokers.forEach(broker -> broker.beginWith(aged)));
             cluster.servers().heal();
         }));
+    }
+
+    private boolean isSecured(Column column) {
+        return secured && (column.system() == ComparedSystem.OURS || column.system() == ComparedSystem.UNMODIFIED);
     }
 
     private synchronized void closeGroup() {

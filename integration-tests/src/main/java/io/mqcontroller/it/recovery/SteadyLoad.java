@@ -80,6 +80,13 @@ public final class SteadyLoad implements AutoCloseable {
         awaitDelivery(nowMs, System.currentTimeMillis() + REFRESH_INTERVAL_MS);
     }
 
+    /** Starts a new application whose second send already has the full rate, and returns that time. */
+    public long startAtFullRate() {
+        start();
+        process().input("RATE " + clients.rate());
+        return System.currentTimeMillis();
+    }
+
     private void start() {
         if (process != null) {
             process.kill();

@@ -34,6 +34,10 @@ public final class ReferenceApplication implements AutoCloseable {
     /** The JVM options for half of the usual rates. At the full ones, a secured cluster can saturate two cores without any fault. */
     public static final List<String> HALF_RATE = List.of("-Dit.slowdown=2");
 
+    /** The JVM options for the client settings of docs/applications.md. */
+    public static final List<String> RECOMMENDED_SETTINGS =
+            List.of("-Dit.recommendedSettings=true", "-Dcom.rocketmq.remoting.client.connect.timeout=500");
+
     private static final int QUEUES = 4;
     /** Covers a pop's invisible time of 60 s, followed by a retry or a route refresh. */
     private static final long TIMEOUT_S = 120;
@@ -76,7 +80,7 @@ public final class ReferenceApplication implements AutoCloseable {
         options.add("-Drocketmq.client.unlockDelayTimeMills=600000");
         options.addAll(jvmOptions);
         List<String> command = ApacheCommand.driver(
-                Checkout.NEWEST_RELEASE,
+                Checkout.CLIENT_RELEASE,
                 folder.resolve("home-" + name),
                 String.join(" ", options),
                 arguments.toArray(new String[0]));
@@ -94,6 +98,10 @@ public final class ReferenceApplication implements AutoCloseable {
 
     /** Adds request-reply to the other kinds of message, and waits for the first replies. */
     public void startRequests() {
+        if (Checkout.CLIENT_RELEASE.matches("5\\.3\\.[123]")) {
+            // These releases fail each request as soon as its message is stored; see docs/applications.md.
+            return;
+        }
         instruct("start-requests");
         kinds.add(MessageKind.REQUEST);
         awaitAcknowledged(MessageKind.REQUEST, 2);

@@ -84,7 +84,7 @@ final class ClientErrands {
                 "errands",
                 home,
                 ApacheCommand.driver(
-                        Checkout.NEWEST_RELEASE, home, "-Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1", "errands"),
+                        Checkout.CLIENT_RELEASE, home, "-Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1", "errands"),
                 Map.of());
     }
 }

@@ -23,7 +23,7 @@ public final class ClientProcess implements AutoCloseable {
     private final ParsedOutput<Send> sends = new ParsedOutput<>(this::lines, Send::parse);
 
     private ClientProcess(String name, Path folder, String... arguments) {
-        this(Checkout.NEWEST_RELEASE, name, folder, arguments);
+        this(Checkout.CLIENT_RELEASE, name, folder, arguments);
     }
 
     private ClientProcess(String release, String name, Path folder, String... arguments) {

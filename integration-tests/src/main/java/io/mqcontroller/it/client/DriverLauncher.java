@@ -22,7 +22,7 @@ public record DriverLauncher(Path folder, String nameServer, List<String> client
     static final List<String> SMALL_JVM = List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
     public ManagedProcess start(String command, String topic, List<String> arguments) {
-        return start(command, Checkout.NEWEST_RELEASE, SMALL_JVM, command, topic, arguments);
+        return start(command, Checkout.CLIENT_RELEASE, SMALL_JVM, command, topic, arguments);
     }
 
     /** Starts a command with this release of the client, and with a log of this name. */

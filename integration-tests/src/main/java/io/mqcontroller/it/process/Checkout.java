@@ -8,6 +8,9 @@ public final class Checkout {
     /** The release of RocketMQ that tests use unless they name another. */
     public static final String NEWEST_RELEASE = "5.5.1";
 
+    /** The release of the Java client in the tests' producers and consumers. */
+    public static final String CLIENT_RELEASE = System.getProperty("it.clientRelease", NEWEST_RELEASE);
+
     private Checkout() {}
 
     /** Top folder of the checkout: system property {@code it.root}, else the nearest parent with both bin and pom.xml. */

@@ -15,9 +15,10 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param term of the ledger before the change was made, so that a master that is demoted meanwhile confirms nothing
  * @param tables those that the change may touch
+ * @param withinMs counts from {@link #confirm}, because RocketMQ itself can need longer for a large change
  */
 @NullMarked
-public record PendingChange(SharedLedger slaves, long term, List<TableFeed> tables, long deadlineMs) {
+public record PendingChange(SharedLedger slaves, long term, List<TableFeed> tables, long withinMs) {
     /** Outlasts a change of the leader and the eviction of a hung slave, and ends before the 5 s of {@code mqadmin}. */
     public static final long WITHIN_MS = 4_500;
 
@@ -25,7 +26,7 @@ public record PendingChange(SharedLedger slaves, long term, List<TableFeed> tabl
     public static PendingChange begin(SharedLedger slaves, Supplier<List<TableFeed>> tables, long withinMs) {
         // The term first: feeds of a later one can then confirm nothing.
         long term = slaves.ask(SlaveLedger::term);
-        return new PendingChange(slaves, term, tables.get(), slaves.nowMs() + withinMs);
+        return new PendingChange(slaves, term, tables.get(), withinMs);
     }
 
     public boolean isOnMaster() {
@@ -39,6 +40,7 @@ public record PendingChange(SharedLedger slaves, long term, List<TableFeed> tabl
      * @param allAck whether the members must store the tables too
      */
     public CompletableFuture<Outcome> confirm(boolean allAck, long queueMark, boolean bindsFormerMembers) {
+        long deadlineMs = slaves.nowMs() + withinMs;
         SortedMap<String, CompletableFuture<Long>> stored = new TreeMap<>();
         tables.forEach(table -> stored.put(table.name(), table.store()));
         return CompletableFuture.allOf(stored.values().toArray(CompletableFuture<?>[]::new))

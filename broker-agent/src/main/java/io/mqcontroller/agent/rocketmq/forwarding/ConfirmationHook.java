@@ -73,7 +73,7 @@ public final class ConfirmationHook implements RPCHook {
 
     private record Begun(PendingChange change, long masterEpoch) {}
 
-    /** @param withinMs counts from the moment at which RocketMQ begins a change */
+    /** @param withinMs counts from the moment at which RocketMQ has made a change */
     public ConfirmationHook(SharedLedger slaves, Broker broker, long withinMs) {
         this.slaves = slaves;
         this.broker = broker;
@@ -210,7 +210,7 @@ public final class ConfirmationHook implements RPCHook {
             throws ExecutionException, InterruptedException, TimeoutException {
         CompletableFuture<Outcome> outcome = change.confirm(allAck, queueMark, bindsFormerMembers);
         try {
-            return outcome.get(change.deadlineMs() + 1 - slaves.nowMs(), TimeUnit.MILLISECONDS);
+            return outcome.get(change.withinMs() + 1, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             // The ledger now sees its deadline, and names the cause. It has no wait to end if this broker's disk hangs.
             slaves.settle();

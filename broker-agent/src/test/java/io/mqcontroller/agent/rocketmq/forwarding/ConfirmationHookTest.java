@@ -36,6 +36,7 @@ class ConfirmationHookTest implements ConfirmationHook.Broker, Table<String> {
     private boolean diskHangs;
     private long epoch = 5;
     private long skippedMs;
+    private long changeTakesMs;
     private String topic = "orders";
     private String remark = "";
     private Runnable agent = () -> {};
@@ -66,6 +67,7 @@ class ConfirmationHookTest implements ConfirmationHook.Broker, Table<String> {
         Map.of("topic", topic, "queueId", "0", "commitOffset", offset).forEach(request::addExtField);
         RemotingCommand response = RemotingCommand.createResponseCommand(outcome, "");
         hook.doBeforeRequest("", request);
+        skippedMs += changeTakesMs;
         hook.doAfterResponse("", request, response);
         remark = response.getRemark();
         return response.getCode();
@@ -88,6 +90,13 @@ class ConfirmationHookTest implements ConfirmationHook.Broker, Table<String> {
 
     @Test
     void aChangeHasTheFormerMembersDropped() {
+        agent = () -> active = false;
+        assertEquals(ResponseCode.SUCCESS, deleteUser());
+    }
+
+    @Test
+    void aChangeThatTakesRocketMqLongerThanTheDeadlineIsStillConfirmed() {
+        changeTakesMs = 60_000;
         agent = () -> active = false;
         assertEquals(ResponseCode.SUCCESS, deleteUser());
     }

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.metrics.BrokerMetricsManager;
 import org.apache.rocketmq.broker.processor.SendMessageProcessor;
+import org.apache.rocketmq.broker.transaction.TransactionMetrics;
 import org.apache.rocketmq.broker.transaction.queue.TransactionalMessageBridge;
 import org.apache.rocketmq.broker.transaction.queue.TransactionalMessageServiceImpl;
 import org.apache.rocketmq.common.TopicConfig;
@@ -82,6 +83,16 @@ class JoinHookTest extends RoutingFixture {
         metrics.set(broker, new BrokerMetricsManager(broker));
         broker.setTransactionalMessageService(
                 new TransactionalMessageServiceImpl(new TransactionalMessageBridge(broker, store)));
+        broker.getTransactionalMessageService()
+                .setTransactionMetrics(
+                        new TransactionMetrics(folder.resolve("metrics").toString()) {
+                            @Override
+                            public long addAndGet(String topic, int value) {
+                                // Without asyncSendEnable, 5.3.3 also counts ordinary messages here, and fails on their
+                                // missing topic.
+                                return 0;
+                            }
+                        });
         broker.registerMessageStoreHook();
         store.getPutMessageHookList()
                 .addAll(0, List.of(new LoopbackClient(), new JoinHook(new CopySearch(store, SEARCHED_BYTES), config)));

@@ -87,7 +87,7 @@ class LostCallsIT extends ClusterScenario {
         try (GoLikeClient producer = new GoLikeClient(4)) {
             cluster.await("the group is not ok", 60, () -> {
                 for (int i = 0; i < 5; i++) {
-                    succeed(producer.send(address, 0));
+                    await(producer.send(address, 0));
                     forgotten.add(producer.forgetConnection(address));
                 }
                 return mqctl.run("health").exitCode() == 1;

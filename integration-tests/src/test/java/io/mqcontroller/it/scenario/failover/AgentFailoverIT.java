@@ -3,9 +3,6 @@ package io.mqcontroller.it.scenario.failover;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.it.broker.Broker;
-import io.mqcontroller.it.broker.CommitLog;
-import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.controller.GroupView;
@@ -129,66 +126,6 @@ class AgentFailoverIT extends ClusterScenario {
             cluster.heal();
             assertEquals(List.of(), load.lost(load.finish()));
         }
-    }
-
-    /**
-     * The new master knows of the old one's epoch, but has taken in no message of it when the old one dies, so that its own epoch
-     * begins at the same offset. Whatever the old one holds of its epoch nobody acknowledged. RocketMQ's own epoch file leaves the
-     * new epoch out, and the old master keeps what is nobody's.
-     */
-    @Test
-    @Order(8)
-    void whatOnlyTheDeadMasterHeldIsCutOffWhenItIsBack() {
-        try (DirectLoad load = DirectLoad.start(cluster)) {
-            load.finish();
-        }
-        GroupView first = cluster.awaitAllInSync();
-        cluster.master().process().kill();
-        cluster.awaitGroup(
-                "another epoch begins",
-                60,
-                view -> view.masterEpoch() > first.masterEpoch()
-                        && view.master().isPresent());
-        cluster.heal();
-        GroupView before = cluster.awaitAllInSync();
-        Broker master = cluster.master();
-        Broker slave = cluster.brokers().stream()
-                .filter(broker -> broker != master)
-                .findFirst()
-                .orElseThrow();
-        List<String> addresses = List.of(master.address(), slave.address());
-        ClientProcess.createTopic(cluster.folder(), cluster.nameServer().address(), "tail", 4, addresses);
-        long epochStart = master.commitLog().end();
-        String epoch = before.masterEpoch() + "-" + epochStart;
-        cluster.await(
-                "both know of the epoch, with no message in it",
-                30,
-                () -> master.lastEpoch().equals(epoch) && slave.lastEpoch().equals(epoch));
-        slave.process().freeze();
-        try (ClientProcess client = ClientProcess.direct(cluster.folder(), "tail", 100, 10_000, 0, addresses)) {
-            cluster.await(
-                    "the master holds what the slave does not",
-                    30,
-                    () -> master.commitLog().end() > epochStart + 1_000);
-            master.process().kill();
-            // Thawed, it would read from its socket what the master had sent before.
-            slave.process().kill();
-            slave.start();
-            cluster.awaitGroup(
-                    "the slave is master",
-                    60,
-                    view -> view.masterEpoch() > before.masterEpoch()
-                            && view.master().isPresent()
-                            && !view.isMaster(before.master().orElseThrow()));
-            cluster.await("it acknowledges", 30, () -> Send.parse(client.lines()).stream()
-                    .anyMatch(send -> send.isAcknowledged() && send.detail().startsWith(slave.address())));
-            cluster.heal();
-            client.finish();
-        }
-        CommitLog old = master.commitLog();
-        CommitLog successor = slave.commitLog();
-        cluster.await("both logs end at the same offset", 30, () -> old.end() == successor.end());
-        assertEquals(successor.end(), old.firstDifference(successor, successor.end()), cluster.describe());
     }
 
     @Test

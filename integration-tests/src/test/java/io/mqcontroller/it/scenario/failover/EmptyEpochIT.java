@@ -1,0 +1,90 @@
+package io.mqcontroller.it.scenario.failover;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.broker.CommitLog;
+import io.mqcontroller.it.client.ClientProcess;
+import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.controller.GroupView;
+import io.mqcontroller.it.history.Send;
+import io.mqcontroller.it.load.DirectLoad;
+import io.mqcontroller.it.scenario.fixtures.AgentFailover;
+import io.mqcontroller.it.scenario.fixtures.ClusterScenario;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Fails over in an epoch without messages. The stores are new, because a master of an old one writes its pending messages immediately. */
+@NullMarked
+@Tag("exclusive")
+class EmptyEpochIT extends ClusterScenario {
+    EmptyEpochIT() {
+        super(TestCluster.of("empty-epoch")
+                .emptyStores()
+                .agents(2)
+                .brokerKey("allAckInSyncStateSet", "true")
+                .brokerKey("relaySendsAtStopMillis", AgentFailover.RELAY_AT_STOP_MS)
+                .brokerKey("haMaxTimeSlaveNotCatchup", "4000"));
+    }
+
+    /**
+     * The new master knows of the old one's epoch, but has taken in no message of it when the old one dies, so that its own epoch
+     * begins at the same offset. Whatever the old one holds of its epoch nobody acknowledged. RocketMQ's own epoch file leaves the
+     * new epoch out, and the old master keeps what is nobody's.
+     */
+    @Test
+    void whatOnlyTheDeadMasterHeldIsCutOffWhenItIsBack() {
+        try (DirectLoad load = DirectLoad.start(cluster)) {
+            load.finish();
+        }
+        GroupView first = cluster.awaitAllInSync();
+        cluster.master().process().kill();
+        cluster.awaitGroup(
+                "another epoch begins",
+                60,
+                view -> view.masterEpoch() > first.masterEpoch()
+                        && view.master().isPresent());
+        cluster.heal();
+        GroupView before = cluster.awaitAllInSync();
+        Broker master = cluster.master();
+        Broker slave = cluster.brokers().stream()
+                .filter(broker -> broker != master)
+                .findFirst()
+                .orElseThrow();
+        List<String> addresses = List.of(master.address(), slave.address());
+        ClientProcess.createTopic(cluster.folder(), cluster.nameServer().address(), "tail", 4, addresses);
+        long epochStart = master.commitLog().end();
+        String epoch = before.masterEpoch() + "-" + epochStart;
+        cluster.await(
+                "both know of the epoch, with no message in it",
+                30,
+                () -> master.lastEpoch().equals(epoch) && slave.lastEpoch().equals(epoch));
+        slave.process().freeze();
+        try (ClientProcess client = ClientProcess.direct(cluster.folder(), "tail", 100, 10_000, 0, addresses)) {
+            cluster.await(
+                    "the master holds what the slave does not",
+                    30,
+                    () -> master.commitLog().end() > epochStart + 1_000);
+            master.process().kill();
+            // Thawed, it would read from its socket what the master had sent before.
+            slave.process().kill();
+            slave.start();
+            cluster.awaitGroup(
+                    "the slave is master",
+                    60,
+                    view -> view.masterEpoch() > before.masterEpoch()
+                            && view.master().isPresent()
+                            && !view.isMaster(before.master().orElseThrow()));
+            cluster.await("it acknowledges", 30, () -> Send.parse(client.lines()).stream()
+                    .anyMatch(send -> send.isAcknowledged() && send.detail().startsWith(slave.address())));
+            cluster.heal();
+            client.finish();
+        }
+        CommitLog old = master.commitLog();
+        CommitLog successor = slave.commitLog();
+        cluster.await("both logs end at the same offset", 30, () -> old.end() == successor.end());
+        assertEquals(successor.end(), old.firstDifference(successor, successor.end()), cluster.describe());
+    }
+}

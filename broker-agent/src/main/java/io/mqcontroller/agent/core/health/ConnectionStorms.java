@@ -18,6 +18,9 @@ public final class ConnectionStorms {
     /** The burst after a failover touches at most two. */
     static final int PERIODS = 3;
 
+    /** A storm comes in waves. */
+    static final int CALM_PERIODS = 2;
+
     static final int MIN_PER_SECOND = 2;
 
     /** A broker that acknowledges more sends for each wasted connection serves its clients. */
@@ -25,6 +28,7 @@ public final class ConnectionStorms {
 
     private final Map<String, Integer> wasted = new HashMap<>();
     private Map<String, Integer> stormyPeriods = Map.of();
+    private long calmPeriods;
     private long beganMs;
     private long acknowledgedBefore;
     private Optional<Storm> storm = Optional.empty();
@@ -52,13 +56,19 @@ public final class ConnectionStorms {
         Map<String, Integer> longer = new HashMap<>();
         wasted.keySet().forEach(host -> longer.put(host, stormyPeriods.getOrDefault(host, 0) + 1));
         stormyPeriods = longer;
-        storm = wasted.entrySet().stream()
-                .filter(host -> longer.getOrDefault(host.getKey(), 0) >= PERIODS)
+        Optional<Storm> found = wasted.entrySet().stream()
+                .filter(host -> longer.getOrDefault(host.getKey(), 0) >= PERIODS || isStorming(host.getKey()))
                 .max(Map.Entry.<String, Integer>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
                 .map(worst -> new Storm(worst.getKey(), worst.getValue(), seconds));
+        calmPeriods = found.isPresent() ? 0 : calmPeriods + 1;
+        storm = found.isPresent() || calmPeriods >= CALM_PERIODS ? found : storm;
         wasted.clear();
         beganMs = nowMs;
         acknowledgedBefore = acknowledged;
+    }
+
+    private boolean isStorming(String host) {
+        return storm.filter(known -> known.host().equals(host)).isPresent();
     }
 
     /** During a storm, the sends fail, and each recent connection stands for one that its client has abandoned. */

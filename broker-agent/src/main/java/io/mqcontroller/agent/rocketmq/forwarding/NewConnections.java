@@ -12,8 +12,8 @@ import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Watches the first seconds of each connection, and finds those that a producer has wasted: it began a TLS handshake or a few sends, and
- * nothing followed. A tool, a consumer, a port check and a script that sends one message all behave differently. For any thread.
+ * Watches the first seconds of each connection, and finds those that a producer has wasted: they bring nothing but a TLS handshake or a few
+ * sends. A tool, a consumer, a port check and a script that sends one message all behave differently. For any thread.
  */
 @NullMarked
 final class NewConnections {
@@ -22,7 +22,7 @@ final class NewConnections {
     /** The attempts of one message. */
     static final int MAX_WASTED_SENDS = 3;
 
-    /** A client that leaves sooner after a send has not timed out. */
+    /** A client that leaves sooner has not timed out. */
     static final long PROMPT_CLOSE_MS = 2_000;
 
     private static final int MAX_WATCHED = 10_000;
@@ -69,7 +69,8 @@ final class NewConnections {
         final long acceptedMs = nowMs.getAsLong();
         private int sends;
         private boolean useful;
-        private boolean hadTls;
+        private boolean abortedHandshake;
+        private long openMs = Long.MAX_VALUE;
 
         Watched(Channel channel) {
             this.channel = channel;
@@ -81,16 +82,13 @@ final class NewConnections {
 
         /** The handlers are removed after this. */
         synchronized void onClose() {
-            hadTls = hasTls();
-            useful |= sends > 0 && nowMs.getAsLong() - acceptedMs < PROMPT_CLOSE_MS;
+            abortedHandshake = sends == 0 && channel.pipeline().get(NettyRemotingServer.TLS_HANDLER_NAME) != null;
+            openMs = nowMs.getAsLong() - acceptedMs;
         }
 
+        /** A starved client can take seconds to begin its handshake, so a connection that stays open counts without one. */
         synchronized boolean isWasted() {
-            return !useful && (sends > 0 || hadTls || hasTls());
-        }
-
-        private boolean hasTls() {
-            return channel.pipeline().get(NettyRemotingServer.TLS_HANDLER_NAME) != null;
+            return !useful && (abortedHandshake || openMs >= PROMPT_CLOSE_MS);
         }
     }
 }

@@ -33,7 +33,9 @@ class ConnectionStormsTest {
         assertTrue(sends.lastFailure()
                 .startsWith("the client at 10.0.0.9 keeps reconnecting: 100 new connections in 5 s"));
         assertEquals(100, sends.recent().failed());
-        assertEquals(SILENT, run(5, "10.0.0.9", 0, 100));
+        assertTrue(run(5, "10.0.0.9", 0, 0).failing(), "between two waves");
+        assertTrue(run(5, "10.0.0.9", 20, 0).failing());
+        assertEquals(SILENT, run(10, "10.0.0.9", 0, 100));
     }
 
     @Test

@@ -33,13 +33,14 @@ class NewConnectionsTest {
         handshake.finish();
         EmbeddedChannel forgotten = connect(SEND);
         EmbeddedChannel timedOut = connect(SEND);
+        EmbeddedChannel silent = connect();
         nowMs = NewConnections.WATCHED_MS - 1;
         timedOut.finish();
         assertEquals(List.of(), connections.takeWasted());
 
         nowMs++;
 
-        assertEquals(List.of(handshake, forgotten, timedOut), connections.takeWasted());
+        assertEquals(List.of(handshake, forgotten, timedOut, silent), connections.takeWasted());
         assertEquals(List.of(), connections.takeWasted());
     }
 

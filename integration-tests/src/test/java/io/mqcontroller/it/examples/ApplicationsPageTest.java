@@ -19,7 +19,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ApplicationsPageTest {
     private static final Path EXAMPLES = Checkout.root().resolve("examples");
     private static final Map<String, String> STARTER_PROPERTIES = Map.of(
-            "sendMsgTimeout", "send-message-timeout", "retryTimesWhenSendFailed", "retry-times-when-send-failed");
+            "sendMsgTimeout", "send-message-timeout",
+            "retryTimesWhenSendFailed", "retry-times-when-send-failed",
+            "retryTimesWhenSendAsyncFailed", "retry-times-when-send-async-failed");
 
     @ParameterizedTest
     @ValueSource(strings = {ApplicationsPage.ENGLISH, ApplicationsPage.CHINESE})

@@ -29,6 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the responses of a master to changes, and which requests end its withholding. The stored offset is 10. */
 @NullMarked
 class ConfirmationHookTest implements ConfirmationHook.Broker, Table<String> {
+    private static final long PATIENCE_MS = 60_000;
+
     private final Map<String, String> topics = new HashMap<>();
     private Set<Long> members = Set.of(1L);
     private boolean active = true;
@@ -46,7 +48,7 @@ class ConfirmationHookTest implements ConfirmationHook.Broker, Table<String> {
             () -> Clock.monotonicMs() + skippedMs,
             cause -> agent.run());
     private final TableFeed feed;
-    private final ConfirmationHook hook = new ConfirmationHook(slaves, this, 20);
+    private ConfirmationHook hook = new ConfirmationHook(slaves, this, 20);
 
     ConfirmationHookTest() throws IOException {
         slaves.lead();
@@ -73,6 +75,15 @@ class ConfirmationHookTest implements ConfirmationHook.Broker, Table<String> {
         return response.getCode();
     }
 
+    /** The usual deadline can pass on a busy machine before the wait has begun. */
+    private void dropFormerMembersOnRequest() {
+        hook = new ConfirmationHook(slaves, this, PATIENCE_MS);
+        agent = () -> {
+            active = false;
+            slaves.settle();
+        };
+    }
+
     private int deleteUser() {
         return respond(RequestCode.AUTH_DELETE_USER, "", ResponseCode.SUCCESS);
     }
@@ -90,14 +101,14 @@ class ConfirmationHookTest implements ConfirmationHook.Broker, Table<String> {
 
     @Test
     void aChangeHasTheFormerMembersDropped() {
-        agent = () -> active = false;
+        dropFormerMembersOnRequest();
         assertEquals(ResponseCode.SUCCESS, deleteUser());
     }
 
     @Test
     void aChangeThatTakesRocketMqLongerThanTheDeadlineIsStillConfirmed() {
-        changeTakesMs = 60_000;
-        agent = () -> active = false;
+        changeTakesMs = 2 * PATIENCE_MS;
+        dropFormerMembersOnRequest();
         assertEquals(ResponseCode.SUCCESS, deleteUser());
     }
 

@@ -2,7 +2,6 @@ package io.mqcontroller.mqctl;
 
 import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.client.SessionCommand;
-import io.mqcontroller.mqctl.config.CertCommand;
 import io.mqcontroller.mqctl.config.ConfigCommand;
 import io.mqcontroller.mqctl.config.ContextCommand;
 import io.mqcontroller.mqctl.doctor.CheckCommand;
@@ -18,6 +17,7 @@ import io.mqcontroller.mqctl.node.NodeCommand;
 import io.mqcontroller.mqctl.node.SecurityCommand;
 import io.mqcontroller.mqctl.node.StatusCommand;
 import io.mqcontroller.mqctl.roll.RollCommand;
+import io.mqcontroller.mqctl.security.CertCommand;
 import io.mqcontroller.mqctl.snapshot.SnapshotCommand;
 import io.mqcontroller.mqctl.store.StoreCommand;
 import io.mqcontroller.mqctl.upgrade.UpgradeCommand;

@@ -1,13 +1,13 @@
 package io.mqcontroller.mqctl.node;
 
 import io.mqcontroller.mqctl.client.SessionCommand;
-import io.mqcontroller.mqctl.config.SecurityAddGroupCommand;
-import io.mqcontroller.mqctl.config.SecurityInitCommand;
-import io.mqcontroller.mqctl.config.SecurityUpdateCommand;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
+import io.mqcontroller.mqctl.security.SecurityAddGroupCommand;
+import io.mqcontroller.mqctl.security.SecurityInitCommand;
+import io.mqcontroller.mqctl.security.SecurityUpdateCommand;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.LackingRight;
 import io.mqcontroller.proto.controller.OperatorRequest;

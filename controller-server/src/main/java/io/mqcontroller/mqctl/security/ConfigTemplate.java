@@ -1,4 +1,4 @@
-package io.mqcontroller.mqctl.config;
+package io.mqcontroller.mqctl.security;
 
 import io.mqcontroller.proto.config.BrokerConf;
 import io.mqcontroller.proto.config.ConfigFile;

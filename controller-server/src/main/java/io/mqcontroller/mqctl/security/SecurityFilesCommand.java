@@ -1,4 +1,4 @@
-package io.mqcontroller.mqctl.config;
+package io.mqcontroller.mqctl.security;
 
 import static io.mqcontroller.wire.tls.CertificateFolder.SETTINGS;
 

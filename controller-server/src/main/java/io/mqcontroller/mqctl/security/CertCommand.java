@@ -1,4 +1,4 @@
-package io.mqcontroller.mqctl.config;
+package io.mqcontroller.mqctl.security;
 
 import io.mqcontroller.controller.config.ControllerConfig;
 import io.mqcontroller.mqctl.client.CommandGroup;

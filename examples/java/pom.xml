@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.mqcontroller</groupId>
     <artifactId>mqcontroller-it-rocketmq</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
     <relativePath>../../integration-tests/rocketmq</relativePath>
   </parent>
   <artifactId>mqcontroller-example-java</artifactId>

@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.rocketmq.common.message.MessageDecoder;
-import org.apache.rocketmq.remoting.common.RemotingHelper;
 import org.apache.rocketmq.remoting.protocol.LanguageCode;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -43,12 +42,11 @@ final class Call implements ClientRequest {
             RequestKind kind, Channel channel, RemotingCommand request, Runnable processing, ExecutorService threads) {
         /** Includes the client's host, so that no client can use up the time of another. */
         Optional<String> messageId() {
-            String client = RemotingHelper.parseChannelRemoteAddr(channel);
             String properties = SendField.PROPERTIES.in(request);
             return Optional.ofNullable(
                             MessageDecoder.string2messageProperties(properties).get("UNIQ_KEY"))
                     .filter(id -> id.length() <= MAX_MESSAGE_ID_LENGTH)
-                    .map(id -> client.substring(0, client.lastIndexOf(':') + 1) + id);
+                    .map(id -> ClientProcesses.hostOf(channel) + id);
         }
 
         boolean isProducersSend() {

@@ -117,9 +117,14 @@ final class ClientProcesses {
         return channel.attr(KEY).get();
     }
 
-    private static long markOf(Channel channel, String kind, @Nullable String name, String details) {
+    /** The client's address up to its port, with the colon. */
+    static String hostOf(Channel channel) {
         String address = RemotingHelper.parseChannelRemoteAddr(channel);
-        String text = String.join("\0", address.substring(0, address.lastIndexOf(':') + 1), kind, name, details);
+        return address.substring(0, address.lastIndexOf(':') + 1);
+    }
+
+    private static long markOf(Channel channel, String kind, @Nullable String name, String details) {
+        String text = String.join("\0", hostOf(channel), kind, name, details);
         try {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
             return ByteBuffer.wrap(hash).getLong();

@@ -17,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 final class LongPolls {
     private static final AttributeKey<Boolean> RESETS = AttributeKey.valueOf("mqagent-resets");
     private static final String REMARK = "this broker has no master that could serve the request; poll again";
-    private static final Pattern FLAGS = Pattern.compile("\\d{1,9}");
+    private static final Pattern SMALL_NUMBER = Pattern.compile("\\d{1,9}");
     private static final Pattern POSITIVE = Pattern.compile("[1-9]\\d*");
 
     private LongPolls() {}
@@ -96,13 +96,13 @@ final class LongPolls {
             return POSITIVE.matcher(RequestKind.field(poll, "pollTime")).matches();
         }
         String flags = RequestKind.field(poll, "sysFlag");
-        return FLAGS.matcher(flags).matches() && PullSysFlag.hasSuspendFlag(Integer.parseInt(flags));
+        return SMALL_NUMBER.matcher(flags).matches() && PullSysFlag.hasSuspendFlag(Integer.parseInt(flags));
     }
 
     /** How long the client lets a broker hold this poll. */
     static long waitMs(RequestKind kind, RemotingCommand poll) {
         String millis = RequestKind.field(poll, kind == RequestKind.PULL ? "suspendTimeoutMillis" : "pollTime");
-        return waits(kind, poll) && millis.matches("\\d{1,9}") ? Long.parseLong(millis) : 0;
+        return waits(kind, poll) && SMALL_NUMBER.matcher(millis).matches() ? Long.parseLong(millis) : 0;
     }
 
     private static RemotingCommand response(int code, Map<String, String> fields) {

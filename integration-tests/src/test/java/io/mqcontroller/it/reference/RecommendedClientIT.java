@@ -38,7 +38,7 @@ class RecommendedClientIT {
                         ReferenceCluster.recommended().controllers(1));
                 ReferenceApplication application = cluster.startApplicationWithOwnTopicsOnly("shop", options)) {
             EventRunner runner = new EventRunner(cluster, application);
-            List<Trial> trials = new ArrayList<>(Stream.of(ReferenceEvent.SWITCHOVER, ReferenceEvent.MASTER_KILLED)
+            List<Trial> trials = new ArrayList<>(Stream.of(ReferenceEvent.MASTER_KILLED, ReferenceEvent.SWITCHOVER)
                     .map(event -> Trial.run(runner, event))
                     .toList());
             EventWindow stall = runner.run("both slaves hang", () -> stall(cluster.slaves()));

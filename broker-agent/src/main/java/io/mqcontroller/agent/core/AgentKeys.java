@@ -5,6 +5,7 @@ import static io.mqcontroller.proto.config.Setting.Scope.SAME_ON_ALL;
 import static io.mqcontroller.proto.config.Setting.Trait.REQUIRED;
 
 import io.mqcontroller.agent.core.admission.ProducerTimeouts;
+import io.mqcontroller.proto.config.ReplicationTlsMode;
 import io.mqcontroller.proto.config.Setting;
 import io.mqcontroller.proto.config.SettingTable;
 import io.mqcontroller.proto.config.ValueType;
@@ -83,6 +84,13 @@ public final class AgentKeys {
             "",
             LOCAL,
             "How long producers wait for a send, which sets its [deadline](replication.md#deadlines). Default: 3000, or a longer `slaveTimeout`.");
+
+    public static final Setting<ReplicationTlsMode> REPLICATION_TLS = OWN.add(
+            "replicationTls",
+            ReplicationTlsMode.TYPE,
+            "permissive",
+            LOCAL,
+            "Whether a broker with certificates [encrypts replication](security.md#encrypted-replication).");
 
     public static final Setting<Boolean> RESEND_TRUNCATED = OWN.add(
             "resendTruncatedMessages",

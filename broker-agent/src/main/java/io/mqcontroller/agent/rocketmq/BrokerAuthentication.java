@@ -9,6 +9,8 @@ import io.mqcontroller.agent.rocketmq.authentication.ReplicaAuthenticator;
 import io.mqcontroller.agent.rocketmq.authentication.ReplicationProbe;
 import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
 import io.mqcontroller.agent.rocketmq.forwarding.BornHosts;
+import io.mqcontroller.agent.rocketmq.link.ReplicationTls;
+import io.mqcontroller.agent.rocketmq.link.ReplicationTlsSetup;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.peers.Peers;
 import java.util.List;
@@ -20,14 +22,20 @@ import org.apache.rocketmq.remoting.pipeline.RequestPipeline;
 final class BrokerAuthentication {
     private final BrokerSettings settings;
     private final BrokerCredentials credentials;
+    private final ReplicationTls tls;
     private final KnownReplicas replicas = new KnownReplicas(this::knownReplicas);
     private final BornHosts bornHosts = new BornHosts(replicas::isFromAny);
     private volatile Supplier<List<ReplicaView>> agent = List::of;
 
-    /** @throws IllegalArgumentException if the credentials are incomplete */
+    /** @throws IllegalArgumentException if the credentials are incomplete, or TLS cannot be enforced */
     BrokerAuthentication(BrokerSettings settings) {
         this.settings = settings;
         credentials = BrokerCredentials.parse(settings.auth().getInnerClientAuthenticationCredentials());
+        tls = ReplicationTlsSetup.of(settings);
+    }
+
+    ReplicationTls replicationTls() {
+        return tls;
     }
 
     void learnReplicasFrom(Supplier<List<ReplicaView>> source) {
@@ -50,16 +58,16 @@ final class BrokerAuthentication {
     }
 
     ReplicationProbe replicationProbe() {
-        return new ReplicationProbe(credentials, GroupIdentity.of(settings.broker()));
+        return new ReplicationProbe(credentials, GroupIdentity.of(settings.broker()), tls);
     }
 
     CredentialsQuestion credentialsQuestion() {
-        return new CredentialsQuestion(credentials);
+        return new CredentialsQuestion(credentials, tls.mode());
     }
 
     ReplicaAuthenticator replicationPort(Peers peers) {
         GroupIdentity group = GroupIdentity.of(settings.broker());
         return new ReplicaAuthenticator(
-                credentials, group, replicas, address -> CredentialsQuestion.ask(peers, group, address));
+                credentials, group, tls, replicas, address -> CredentialsQuestion.ask(peers, group, address));
     }
 }

@@ -27,6 +27,7 @@ import io.mqcontroller.agent.runtime.StartReporter;
 import io.mqcontroller.agent.runtime.WorkMonitor;
 import io.mqcontroller.proto.config.BrokerStoreLock;
 import io.mqcontroller.proto.config.Plural;
+import io.mqcontroller.proto.config.ReplicationTlsMode;
 import io.mqcontroller.proto.config.StoreFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -80,6 +81,9 @@ final class BrokerLauncher {
         settings.notices().forEach(BrokerLauncher::say);
         ControllerAccess login = BrokerLogin.of(settings.client(), settings.auth());
         BrokerAuthentication authentication = new BrokerAuthentication(settings);
+        if (authentication.replicationTls().mode() != ReplicationTlsMode.OFF) {
+            compatibility.require(Set.of(Feature.REPLICATION_TLS));
+        }
         AgentConfig agent = AgentConfig.withoutHost(settings.properties());
         agent.masterService().ifPresent(service -> requirePod());
         StoreFiles files = StoreFiles.of(settings.properties());

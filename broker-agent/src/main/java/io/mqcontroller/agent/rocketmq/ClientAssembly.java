@@ -115,6 +115,7 @@ final class ClientAssembly {
                 ports.connections()::takeWasted,
                 ports.connections().descriptors(),
                 authentication.replicationProbe(),
+                store.replication()::encryption,
                 agent);
     }
 

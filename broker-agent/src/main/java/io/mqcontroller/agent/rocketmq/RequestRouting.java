@@ -202,7 +202,7 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
                 (ConfirmedHaService) broker.getMessageStore().getHaService();
         ParkedRequests parked = tables.parkedRequests();
         NettyRequestProcessor logState = parked.around(
-                new LogStateProcessor(tables::leads, log, replication::getEpochEntries),
+                new LogStateProcessor(tables::leads, log, replication::getEpochEntries, replication.tlsMode()),
                 logReader,
                 (request, response) -> LogStateProcessor.isForAlignment(request));
         for (RemotingServer port : ports()) {

@@ -251,6 +251,10 @@ public final class ControllerCodec {
                 .setTlsRequired(health.clients().tlsRequired())
                 .setWithoutTls(message(health.clients().withoutTls()))
                 .setWithFailoverBug(message(health.clients().withFailoverBug()));
+        message.getReplicationTlsBuilder()
+                .setMode(health.replication().mode().text())
+                .setLink(health.replication().link().name().toLowerCase(Locale.ROOT))
+                .setProblem(truncated(health.replication().problem()));
         health.failedChecks().stream().limit(MAX_FAILED_CHECKS).forEach(failure -> message.addFailedChecksBuilder()
                 .setBrokerId(failure.brokerId())
                 .setAddress(truncated(failure.address()))

@@ -32,6 +32,9 @@ public final class ControllerTrust {
     /** Leaves the CA to the handshake, and rejects only certificates that state another role. */
     public static final ControllerTrust BY_ROLE = new ControllerTrust(Optional.empty(), List.of());
 
+    /** As the JDK names it. It asks for a key that may sign. */
+    public static final String TLS_13_KEY_EXCHANGE = "UNKNOWN";
+
     private static final Pattern PEM = Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
 
     private final Optional<X509TrustManager> authorities;
@@ -49,11 +52,7 @@ public final class ControllerTrust {
      */
     public static ControllerTrust of(Path ownCertificate, Path authorities) throws IOException {
         try {
-            List<String> clusters = read(ownCertificate).stream()
-                    .limit(1)
-                    .flatMap(own -> RoleUri.among(CertificateNames.of(own)).stream())
-                    .map(RoleUri::cluster)
-                    .toList();
+            List<String> clusters = clustersOf(ownCertificate);
             return clusters.isEmpty()
                     ? BY_ROLE
                     : new ControllerTrust(Optional.of(trusting(read(authorities))), clusters);
@@ -62,14 +61,22 @@ public final class ControllerTrust {
         }
     }
 
+    /** The controller clusters in which the first certificate of this file states a role. */
+    public static List<String> clustersOf(Path certificate) throws IOException, CertificateException {
+        return read(certificate).stream()
+                .limit(1)
+                .flatMap(own -> RoleUri.among(CertificateNames.of(own)).stream())
+                .map(RoleUri::cluster)
+                .toList();
+    }
+
     void verify(SSLSession session) throws SSLPeerUnverifiedException {
         X509Certificate[] chain = Arrays.stream(session.getPeerCertificates())
                 .map(X509Certificate.class::cast)
                 .toArray(X509Certificate[]::new);
         try {
             if (authorities.isPresent()) {
-                // As the JDK names the key exchange of TLS 1.3: it asks for a key that may sign.
-                authorities.get().checkServerTrusted(chain, "UNKNOWN");
+                authorities.get().checkServerTrusted(chain, TLS_13_KEY_EXCHANGE);
             }
         } catch (CertificateException e) {
             throw new SSLPeerUnverifiedException("its certificate is expired or not signed by a CA in"
@@ -101,7 +108,7 @@ public final class ControllerTrust {
         return certificates;
     }
 
-    private static X509TrustManager trusting(List<X509Certificate> authorities)
+    public static X509TrustManager trusting(List<X509Certificate> authorities)
             throws IOException, GeneralSecurityException {
         if (authorities.isEmpty()) {
             throw new CertificateException("found no certificate of a CA");

@@ -19,6 +19,7 @@ public record HealthReport(
         List<CheckFailure> failedChecks,
         boolean noRoute,
         ClientCensus clients,
+        ReplicationEncryption replication,
         Deliveries deliveries) {
     /** Summarizes the sends since the start, and those of the last 10 s. */
     public record Sends(SendTally total, SendTally recent, boolean failing, String lastFailure) {}

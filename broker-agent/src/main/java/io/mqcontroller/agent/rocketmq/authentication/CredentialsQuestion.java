@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.authentication;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.peers.Peers;
 import io.mqcontroller.agent.runtime.AgentRequest;
+import io.mqcontroller.proto.config.ReplicationTlsMode;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.OptionalLong;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
@@ -13,9 +14,10 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
  * Asks a replica at its registered address whether it authenticates for replication, and responds to that question. A connection's own
  * claim to be an older broker proves nothing.
  */
-public record CredentialsQuestion(BrokerCredentials own) implements NettyRequestProcessor {
+public record CredentialsQuestion(BrokerCredentials own, ReplicationTlsMode tls) implements NettyRequestProcessor {
     private static final String FIELD = "authenticates";
     private static final String PROCESS_FIELD = "process";
+    private static final String TLS_FIELD = "replicationTls";
     private static final long TIMEOUT_MS = 1_500;
 
     /** Says what a replica can do. */
@@ -52,11 +54,17 @@ public record CredentialsQuestion(BrokerCredentials own) implements NettyRequest
         return process == null ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(process));
     }
 
+    public static ReplicationTlsMode tlsIn(RemotingCommand response) {
+        return ReplicationTlsMode.announced(
+                response.getExtFields() == null ? null : response.getExtFields().get(TLS_FIELD));
+    }
+
     @Override
     public RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request) {
         RemotingCommand response = RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
         response.addExtField(FIELD, Boolean.toString(own.areConfigured()));
         response.addExtField(PROCESS_FIELD, Long.toString(ReplicationProbe.PROCESS));
+        response.addExtField(TLS_FIELD, tls.text());
         return response;
     }
 

@@ -1,6 +1,8 @@
 package io.mqcontroller.agent.rocketmq.authentication;
 
 import io.mqcontroller.agent.jobs.OwnThread;
+import io.mqcontroller.agent.rocketmq.link.Link;
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.channels.SocketChannel;
@@ -17,6 +19,8 @@ import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 public final class PendingConnections {
     static final int MAX_PENDING = 64;
 
+    private static final long TIMEOUT_MS = 10_000;
+
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
 
     private final Replicator replicator;
@@ -25,7 +29,7 @@ public final class PendingConnections {
 
     /** Takes an accepted connection over. */
     public interface Replicator {
-        void serve(SocketChannel channel, SlaveHandshake handshake) throws IOException;
+        void serve(Link link, SlaveHandshake handshake) throws IOException;
     }
 
     public PendingConnections(Replicator replicator) {
@@ -68,11 +72,14 @@ public final class PendingConnections {
 
     private void decide(SocketChannel channel, ReplicaAuthenticator authenticator) {
         boolean served = false;
+        Closeable connection = channel;
         try {
-            Optional<SlaveHandshake> handshake = authenticator.accept(channel.socket());
+            Link link = new Link(channel, TIMEOUT_MS);
+            connection = link;
+            Optional<SlaveHandshake> handshake = authenticator.accept(link);
             // After finish() no interrupt comes, which would close a file of the store.
             if (handshake.isPresent() && finish()) {
-                replicator.serve(channel, handshake.get());
+                replicator.serve(link, handshake.get());
                 served = true;
             }
         } catch (IOException | InterruptedException e) {
@@ -80,14 +87,14 @@ public final class PendingConnections {
         } finally {
             finish();
             if (!served) {
-                closeQuietly(channel);
+                closeQuietly(connection);
             }
         }
     }
 
-    private static void closeQuietly(SocketChannel channel) {
+    private static void closeQuietly(Closeable connection) {
         try {
-            channel.close();
+            connection.close();
         } catch (IOException e) {
             // It is of no use any more either way.
         }

@@ -18,7 +18,11 @@ enum Rejection {
     UNREACHABLE(
             4,
             "the slave does not authenticate, and its registered address does not respond;"
-                    + " give it the master's innerClientAuthenticationCredentials, or let the master reach its port for clients");
+                    + " give it the master's innerClientAuthenticationCredentials, or let the master reach its port for clients"),
+    PLAINTEXT(
+            5,
+            "the slave does not use TLS, and the master has replicationTls=enforcing; give the slave the current agent"
+                    + " and a certificate");
 
     final int code;
     final String reason;

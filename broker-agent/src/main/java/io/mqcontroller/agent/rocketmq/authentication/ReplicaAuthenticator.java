@@ -3,9 +3,13 @@ package io.mqcontroller.agent.rocketmq.authentication;
 import io.mqcontroller.agent.core.ReplicaView;
 import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.rocketmq.authentication.CredentialsQuestion.Answer;
+import io.mqcontroller.agent.rocketmq.link.Link;
+import io.mqcontroller.agent.rocketmq.link.ReplicationTls;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
+import io.mqcontroller.proto.config.ReplicationTlsMode;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.List;
@@ -14,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import javax.net.ssl.SSLException;
 
 /**
  * Decides whether a connection to the replication port is a replica of this group. A replica that can authenticate must do so; any other
@@ -23,10 +28,9 @@ public final class ReplicaAuthenticator {
     /** A new replica connects before its master has been told of it. RocketMQ's slave repeats its handshake after 5 s. */
     private static final long REGISTRATION_MS = 3_000;
 
-    private static final int READ_TIMEOUT_MS = 10_000;
-
     private final BrokerCredentials credentials;
     private final GroupIdentity group;
+    private final ReplicationTls tls;
     private final KnownReplicas replicas;
     private final Function<String, Answer> askReplica;
     private final long registrationMs;
@@ -39,19 +43,22 @@ public final class ReplicaAuthenticator {
     public ReplicaAuthenticator(
             BrokerCredentials credentials,
             GroupIdentity group,
+            ReplicationTls tls,
             KnownReplicas replicas,
             Function<String, Answer> askReplica) {
-        this(credentials, group, replicas, askReplica, REGISTRATION_MS);
+        this(credentials, group, tls, replicas, askReplica, REGISTRATION_MS);
     }
 
     ReplicaAuthenticator(
             BrokerCredentials credentials,
             GroupIdentity group,
+            ReplicationTls tls,
             KnownReplicas replicas,
             Function<String, Answer> askReplica,
             long registrationMs) {
         this.credentials = credentials;
         this.group = group;
+        this.tls = tls;
         this.replicas = replicas;
         this.askReplica = askReplica;
         this.registrationMs = registrationMs;
@@ -62,12 +69,17 @@ public final class ReplicaAuthenticator {
         return new ReplicaAuthenticator(
                 new BrokerCredentials(List.of()),
                 new GroupIdentity("", ""),
+                ReplicationTls.off(""),
                 new KnownReplicas(List::of),
                 address -> Answer.NONE);
     }
 
     public boolean isEnforced() {
         return credentials.areConfigured();
+    }
+
+    public ReplicationTls tls() {
+        return tls;
     }
 
     /** This broker's side of the exchange, for when it is a slave. */
@@ -85,36 +97,50 @@ public final class ReplicaAuthenticator {
      *
      * @return empty if the connection is to be closed
      */
-    public Optional<SlaveHandshake> accept(Socket socket) throws IOException, InterruptedException {
-        socket.setSoTimeout(READ_TIMEOUT_MS);
-        socket.setTcpNoDelay(true);
-        byte[] frame = socket.getInputStream().readNBytes(SlaveHandshake.BYTES);
+    public Optional<SlaveHandshake> accept(Link link) throws IOException, InterruptedException {
+        SocketAddress source = link.socket().getRemoteAddress();
+        byte[] frame = link.read(SlaveHandshake.BYTES);
+        try {
+            if (tls.maybeAccept(link, frame)) {
+                frame = link.read(SlaveHandshake.BYTES);
+            }
+        } catch (SSLException e) {
+            log.rejected("TLS from " + source + " at the replication port", String.valueOf(e.getMessage()));
+            return Optional.empty();
+        }
+        boolean lacksTls = tls.mode() == ReplicationTlsMode.ENFORCING && !link.isEncrypted();
         if (ReplicationProbe.isProbe(frame)) {
-            new ReplicationProbe(credentials, group).respond(frame, socket);
+            new ReplicationProbe(credentials, group, tls).respond(frame, link, lacksTls);
             return Optional.empty();
         }
         Optional<SlaveHandshake> handshake = SlaveHandshake.parse(ByteBuffer.wrap(frame));
-        if (handshake.isEmpty() || !isEnforced()) {
+        if (handshake.isEmpty()) {
             return handshake;
         }
-        long id = handshake.get().brokerId();
-        Optional<Rejection> rejection =
-                handshake.get().offersProof() ? authenticate(socket, id) : checkWithoutProof(socket, id);
+        Optional<Rejection> rejection = lacksTls ? Optional.of(Rejection.PLAINTEXT) : check(link, handshake.get());
         if (rejection.isPresent()) {
             log.rejected(
-                    "replica " + id + " from " + socket.getRemoteSocketAddress() + " at the replication port",
+                    "replica " + handshake.get().brokerId() + " from " + source + " at the replication port",
                     rejection.get().reason);
-            socket.getOutputStream().write(AuthenticationFrames.rejection(rejection.get()));
+            link.write(AuthenticationFrames.rejection(rejection.get()));
             return Optional.empty();
         }
         return handshake;
     }
 
-    private Optional<Rejection> authenticate(Socket socket, long id) throws IOException, InterruptedException {
+    private Optional<Rejection> check(Link link, SlaveHandshake handshake) throws IOException, InterruptedException {
+        if (!isEnforced()) {
+            return Optional.empty();
+        }
+        long id = handshake.brokerId();
+        return handshake.offersProof() ? authenticate(link, id) : checkWithoutProof(link, id);
+    }
+
+    private Optional<Rejection> authenticate(Link link, long id) throws IOException, InterruptedException {
         byte[] nonce = new byte[AuthenticationFrames.NONCE_BYTES];
         random.nextBytes(nonce);
-        socket.getOutputStream().write(AuthenticationFrames.challenge(nonce));
-        byte[] proof = socket.getInputStream().readNBytes(BrokerCredentials.PROOF_BYTES);
+        link.write(AuthenticationFrames.challenge(nonce));
+        byte[] proof = link.read(BrokerCredentials.PROOF_BYTES);
         if (proof.length < BrokerCredentials.PROOF_BYTES
                 || !credentials.verify(AuthenticationFrames.statement(nonce, id, group), proof)) {
             return Optional.of(Rejection.WRONG_CREDENTIALS);
@@ -126,7 +152,8 @@ public final class ReplicaAuthenticator {
         return Optional.empty();
     }
 
-    private Optional<Rejection> checkWithoutProof(Socket socket, long id) throws IOException, InterruptedException {
+    private Optional<Rejection> checkWithoutProof(Link link, long id) throws IOException, InterruptedException {
+        Socket socket = link.socket().socket();
         Optional<ReplicaView> found =
                 await(id, replica -> replicas.isFrom(replica, socket.getInetAddress(), socket.getLocalAddress()));
         if (found.isEmpty()) {
@@ -136,7 +163,7 @@ public final class ReplicaAuthenticator {
         return switch (replica.agent() ? askReplica.apply(replica.address()) : Answer.CANNOT_AUTHENTICATE) {
             case AUTHENTICATES -> {
                 authenticating.add(id);
-                yield authenticate(socket, id);
+                yield authenticate(link, id);
             }
             case CANNOT_AUTHENTICATE -> {
                 authenticating.remove(id);

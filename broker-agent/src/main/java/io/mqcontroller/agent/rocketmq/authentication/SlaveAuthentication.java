@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.authentication;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import javax.net.ssl.SSLException;
 
 /**
  * Authenticates a slave to its master inside RocketMQ's handshake. RocketMQ's client repeats its handshake after each read that did not
@@ -29,11 +30,10 @@ public final class SlaveAuthentication {
 
     /** What to send in place of RocketMQ's handshake; possibly nothing. */
     public ByteBuffer inPlaceOf(ByteBuffer handshake) {
-        if (!credentials.areConfigured()) {
-            return handshake;
-        }
+        // Only once: half a TLS record also ends a read without the master's handshake.
         if (sent.isEmpty()) {
-            sent = Optional.of(SlaveHandshake.parse(handshake).orElseThrow().offeringProof());
+            SlaveHandshake own = SlaveHandshake.parse(handshake).orElseThrow();
+            sent = Optional.of(credentials.areConfigured() ? own.offeringProof() : own);
             return sent.get().encode();
         }
         byte[] proof = nonce.map(challenge -> credentials.prove(
@@ -52,10 +52,14 @@ public final class SlaveAuthentication {
                 .map(reason -> "its master rejects it at the replication port: " + reason)
                 .or(() -> problem);
         Optional<byte[]> challenge = AuthenticationFrames.nonceIn(read);
-        if (challenge.isPresent() && sent.isPresent()) {
+        if (challenge.isPresent() && sent.isPresent() && credentials.areConfigured()) {
             nonce = challenge;
             read.clear();
         }
+    }
+
+    public void onTlsFailure(SSLException failure) {
+        problem = Optional.of("TLS with its master fails: " + failure.getMessage());
     }
 
     /** Why the master rejected this slave last; empty once it is accepted, or follows another master. Any thread. */

@@ -62,6 +62,7 @@ public final class CompatibilityTable {
     private static final String HA_SERVICE = "store/ha/autoswitch/AutoSwitchHAService";
     private static final String HA_CLIENT = "store/ha/autoswitch/AutoSwitchHAClient";
     private static final String HA_CONNECTION = "store/ha/autoswitch/AutoSwitchHAConnection";
+    private static final String HA_RECEIVER = HA_CONNECTION + "$ReadSocketService";
     private static final String HA_SENDER = HA_CONNECTION + "$AbstractWriteSocketService";
     private static final String STORE_CONFIG = "store/config/MessageStoreConfig";
     private static final String COMPACTION_LOGS = "store/kv/CompactionStore";
@@ -146,7 +147,10 @@ public final class CompatibilityTable {
         HAS_HANDSHAKE(HA_CONNECTION, "isSlaveSendHandshake", "Z"),
         SENDER(HA_CONNECTION, "writeSocketService", type(HA_SENDER)),
         SENDER_HEADER(HA_SENDER, "byteBufferHeader", "Ljava/nio/ByteBuffer;", Feature.JOINED_FRAMES),
-        SENDER_WRITER(HA_SENDER, "haWriter", type("store/ha/io/HAWriter"), Feature.JOINED_FRAMES),
+        SENDER_WRITER(HA_SENDER, "haWriter", type("store/ha/io/HAWriter")),
+        RECEIVER(HA_CONNECTION, "readSocketService", type(HA_RECEIVER), Feature.REPLICATION_TLS),
+        RECEIVER_READER(HA_RECEIVER, "haReader", type("store/ha/io/AbstractHAReader"), Feature.REPLICATION_TLS),
+        CLIENT_SOCKET(HA_CLIENT, "socketChannel", "Ljava/nio/channels/SocketChannel;", Feature.REPLICATION_TLS),
         WRITE_HOOKS("store/ha/io/HAWriter", "writeHookList", "Ljava/util/List;", Feature.JOINED_FRAMES),
         READ_BUFFER(HA_CLIENT, "byteBufferRead", "Ljava/nio/ByteBuffer;"),
         READER(HA_CLIENT, "haReader", type("store/ha/io/AbstractHAReader")),
@@ -360,6 +364,7 @@ public final class CompatibilityTable {
                             ROCKETMQ + "store/ha/autoswitch/EpochFileCache",
                             "appendEntry initCacheFromFile initCacheFromEntries truncateSuffixByEpoch truncateSuffixByOffset"),
                     overrides(ROCKETMQ + "store/ha/io/HAWriter", "write"),
+                    overrides(ROCKETMQ + "store/ha/io/AbstractHAReader", "read processReadResult"),
                     overrides(
                             ROCKETMQ + STORE_CONFIG,
                             "getMaxMessageSize getTimerMaxDelaySec getTimerCongestNumEachSlot getMaxLmqConsumeQueueNum",
@@ -697,7 +702,7 @@ public final class CompatibilityTable {
                     overrides(ROCKETMQ + "store/AllocateMappedFileService", "mmapOperation"),
                     overrides(ROCKETMQ + "store/ConsumeQueue", "recover putMessagePositionInfo"),
                     overrides(ROCKETMQ + HA_SENDER, "run buildTransferHeaderBuffer transferToSlave"),
-                    overrides(ROCKETMQ + HA_CONNECTION + "$ReadSocketService$HAServerReader", "processReadResult"),
+                    overrides(ROCKETMQ + HA_RECEIVER + "$HAServerReader", "processReadResult"),
                     overrides(ROCKETMQ + HA_CLIENT, "doTruncate transferFromMaster reportSlaveOffset"),
                     overrides(ROCKETMQ + HA_CLIENT + "$HAClientReader", "processReadResult"),
                     overrides(ROCKETMQ + TIMER, "recover enqueue dequeue getMessageByCommitOffset doPut doEnqueue"),

@@ -13,6 +13,7 @@ public enum Feature {
     LITE_TOPICS("Lite topics", "enableLmq=false", "compat/LiteSubscriptions", "order/LiteSubscriptionTable"),
     COMPACTION("compacted topics", "enableCompaction=false", "compat/CompactionInternals", "compaction/"),
     QUEUES_IN_ROCKSDB("consume queues in RocksDB", "storeType=default", "compat/DeletedQueueEnds"),
+    REPLICATION_TLS("encrypted replication", "replicationTls=off"),
     BULK_WHEEL_FLUSH("its faster flush of the timer wheel", "", "compat/BulkFlushWheel"),
     JOINED_FRAMES("its faster replication frames", "", "replication/FrameJoiner"),
     WARM_UP("its warm-up for a promotion", "", "warmup/"),

@@ -8,6 +8,7 @@ import io.mqcontroller.agent.rocketmq.compat.CompatibilityTable.Hidden;
 import io.netty.handler.ssl.SslContext;
 import java.nio.ByteBuffer;
 import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,6 +93,15 @@ public final class StoreInternals {
         set(Hidden.SENDER_WRITER, sender, factory.apply((ByteBuffer) get(Hidden.SENDER_HEADER, sender), hooks));
     }
 
+    /** Wraps what a connection that is not started yet reads and writes with. */
+    public static void wrapStreams(
+            HAConnection connection, UnaryOperator<AbstractHAReader> reader, UnaryOperator<HAWriter> writer) {
+        Object receiver = get(Hidden.RECEIVER, connection);
+        set(Hidden.RECEIVER_READER, receiver, reader.apply((AbstractHAReader) get(Hidden.RECEIVER_READER, receiver)));
+        Object sender = get(Hidden.SENDER, connection);
+        set(Hidden.SENDER_WRITER, sender, writer.apply((HAWriter) get(Hidden.SENDER_WRITER, sender)));
+    }
+
     public static void wakeSender(HAConnection connection) {
         ((ServiceThread) get(Hidden.SENDER, connection)).wakeup();
     }
@@ -105,6 +115,16 @@ public final class StoreInternals {
     public static void afterEachRead(AutoSwitchHAClient client, ObjIntConsumer<ByteBuffer> inspect) {
         ByteBuffer read = (ByteBuffer) get(Hidden.READ_BUFFER, client);
         ((AbstractHAReader) get(Hidden.READER, client)).registerHook(bytes -> inspect.accept(read, bytes));
+    }
+
+    /** Needed again after each {@code init}, and after {@link #afterEachRead}. */
+    public static void wrapReader(AutoSwitchHAClient client, UnaryOperator<AbstractHAReader> wrapper) {
+        set(Hidden.READER, client, wrapper.apply((AbstractHAReader) get(Hidden.READER, client)));
+    }
+
+    /** The socket of a client that has just connected. */
+    public static SocketChannel socketOf(AutoSwitchHAClient client) {
+        return (SocketChannel) get(Hidden.CLIENT_SOCKET, client);
     }
 
     /** Wraps what the client writes to its master with. Needed again after each {@code init}. */

@@ -7,6 +7,7 @@ import io.mqcontroller.proto.config.RoleUri;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.DecoderException;
+import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.remoting.netty.TlsSystemConfig;
 import org.jspecify.annotations.NullMarked;
@@ -129,10 +131,24 @@ public final class TlsFiles {
         if (pair.size() < 2) {
             return;
         }
-        EmbeddedChannel server = channelOf(SslContextBuilder.forServer(
-                pair.get(0).toFile(), pair.get(1).toFile(), isSet(password) ? password : null));
-        EmbeddedChannel client =
-                channelOf(SslContextBuilder.forClient().trustManager(InsecureTrustManagerFactory.INSTANCE));
+        SslContext server = SslContextBuilder.forServer(
+                        pair.get(0).toFile(), pair.get(1).toFile(), isSet(password) ? password : null)
+                .sslProvider(SslProvider.JDK)
+                .build();
+        SslContext client = SslContextBuilder.forClient()
+                .trustManager(InsecureTrustManagerFactory.INSTANCE)
+                .sslProvider(SslProvider.JDK)
+                .build();
+        try {
+            handshakeInMemory(server, client);
+        } catch (SSLException e) {
+            throw new IOException(key + " is not the key of " + certificate, e);
+        }
+    }
+
+    public static void handshakeInMemory(SslContext asServer, SslContext asClient) throws SSLException {
+        EmbeddedChannel server = new EmbeddedChannel(asServer.newHandler(UnpooledByteBufAllocator.DEFAULT));
+        EmbeddedChannel client = new EmbeddedChannel(asClient.newHandler(UnpooledByteBufAllocator.DEFAULT));
         try {
             while (!client.outboundMessages().isEmpty()) {
                 server.writeInbound(client.<Object>readOutbound());
@@ -141,16 +157,11 @@ public final class TlsFiles {
                 }
             }
         } catch (DecoderException e) {
-            throw new IOException(key + " is not the key of " + certificate, e);
+            throw new SSLException(e);
         } finally {
             client.finishAndReleaseAll();
             server.finishAndReleaseAll();
         }
-    }
-
-    private static EmbeddedChannel channelOf(SslContextBuilder side) throws IOException {
-        return new EmbeddedChannel(
-                side.sslProvider(SslProvider.JDK).build().newHandler(UnpooledByteBufAllocator.DEFAULT));
     }
 
     /** RocketMQ ignores the files in its test mode. */
@@ -160,7 +171,7 @@ public final class TlsFiles {
                 : Stream.of(settings).filter(TlsFiles::isSet).map(Path::of).toList();
     }
 
-    static boolean isSet(@Nullable String setting) {
+    public static boolean isSet(@Nullable String setting) {
         return setting != null && !setting.isEmpty();
     }
 }

@@ -77,7 +77,7 @@ final class AddressChecks {
             OptionalLong process = CredentialsQuestion.processIn(response);
             if (process.isPresent() && !replica.haAddress().isEmpty()) {
                 address = replica.haAddress();
-                probe.send(address, process.getAsLong(), TIMEOUT_MS);
+                probe.send(address, process.getAsLong(), CredentialsQuestion.tlsIn(response), TIMEOUT_MS);
             }
             address = replica.address();
             connectIfDue(address);

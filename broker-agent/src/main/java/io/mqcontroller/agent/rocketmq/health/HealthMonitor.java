@@ -8,6 +8,7 @@ import io.mqcontroller.agent.core.health.ClientCensus;
 import io.mqcontroller.agent.core.health.ConnectionStorms;
 import io.mqcontroller.agent.core.health.HealthReport;
 import io.mqcontroller.agent.core.health.OverdueAges;
+import io.mqcontroller.agent.core.health.ReplicationEncryption;
 import io.mqcontroller.agent.core.health.SendTally;
 import io.mqcontroller.agent.core.health.SendWindow;
 import io.mqcontroller.agent.core.health.SyncWaits;
@@ -40,6 +41,7 @@ public final class HealthMonitor {
     private final SendCounter sends;
     private final Deliveries deliveries;
     private final Supplier<ClientCensus> census;
+    private final Supplier<ReplicationEncryption> encryption;
     private final Supplier<List<String>> wastedConnections;
     private final DescriptorGuard descriptors;
     private final Supplier<BrokerAgent> agent;
@@ -66,11 +68,13 @@ public final class HealthMonitor {
             Supplier<List<String>> wastedConnections,
             DescriptorGuard descriptors,
             ReplicationProbe probe,
+            Supplier<ReplicationEncryption> encryption,
             Supplier<BrokerAgent> agent) {
         this.broker = broker;
         this.sends = sends;
         this.deliveries = deliveries;
         this.census = census;
+        this.encryption = encryption;
         this.wastedConnections = wastedConnections;
         this.descriptors = descriptors;
         clients = census.get();
@@ -169,6 +173,7 @@ public final class HealthMonitor {
                 ofNameServers.size() == configured.size()
                         && ofNameServers.stream().noneMatch(AddressChecks::mayBeMastersFault),
                 clients,
+                encryption.get(),
                 deliveries.sample(setEpoch, nowMs));
         report = Optional.of(now);
         if (++samples % SAMPLES_PER_ROUND == 0) {
@@ -217,6 +222,9 @@ public final class HealthMonitor {
                 .ifPresent(ages -> problems.put("deliveries are overdue", ages.text()));
         if (now.slowDisk()) {
             problems.put("the disk is slow", "the commit log waits " + now.syncWaitMs() + " ms for a sync");
+        }
+        if (!now.replication().problem().isEmpty()) {
+            problems.put("replication cannot be encrypted", now.replication().problem());
         }
         now.failedChecks()
                 .forEach(failure -> problems.put("the check of " + failure.address() + " fails", failure.reason()));

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.log;
 
+import io.mqcontroller.proto.config.ReplicationTlsMode;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.HashMap;
 import java.util.List;
@@ -45,11 +46,16 @@ public final class LogStateProcessor implements NettyRequestProcessor {
     static final String SEAL_HEADER = "sealHeader";
     static final String HAS_SEAL = "hasSeal";
 
+    static final String TLS = "replicationTls";
+
     private final BooleanSupplier leads;
     private final Supplier<List<EpochEntry>> epochs;
     private final LogRanges log;
+    private final ReplicationTlsMode tls;
 
-    public LogStateProcessor(BooleanSupplier leads, LogRanges log, Supplier<List<EpochEntry>> epochs) {
+    public LogStateProcessor(
+            BooleanSupplier leads, LogRanges log, Supplier<List<EpochEntry>> epochs, ReplicationTlsMode tls) {
+        this.tls = tls;
         this.epochs = epochs;
         this.leads = leads;
         this.log = log;
@@ -97,6 +103,7 @@ public final class LogStateProcessor implements NettyRequestProcessor {
             if (hasSeal(request.getExtFields())) {
                 state.getTable().put(HAS_SEAL, "true");
             }
+            state.getTable().put(TLS, tls.text());
             addEpochs(state.getTable());
         }
         String from =

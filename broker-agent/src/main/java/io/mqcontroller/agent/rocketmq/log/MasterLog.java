@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.log;
 
 import io.mqcontroller.agent.core.EpochHistory;
+import io.mqcontroller.proto.config.ReplicationTlsMode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +30,11 @@ public interface MasterLog {
     /** The same, and checks the seal if that takes no further request. */
     default Optional<Outline> outline(LogSeal seal) throws IOException, InterruptedException {
         return outline();
+    }
+
+    /** What the broker has announced with the last outline. */
+    default ReplicationTlsMode announcedTls() {
+        return ReplicationTlsMode.OFF;
     }
 
     /** Whether the broker is a master now; a broker that has just started is none, whatever it was before. */

@@ -4,6 +4,7 @@ import io.mqcontroller.agent.core.EpochHistory;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.peers.Peers;
 import io.mqcontroller.agent.runtime.AgentRequest;
+import io.mqcontroller.proto.config.ReplicationTlsMode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -35,6 +36,7 @@ public final class ReplicaLog implements MasterLog {
     private final GroupIdentity group;
     private final String address;
     private final long timeoutMs;
+    private volatile ReplicationTlsMode announcedTls = ReplicationTlsMode.OFF;
 
     /** @param address the replica's port for clients */
     public ReplicaLog(Peers peers, GroupIdentity group, String address, long timeoutMs) {
@@ -79,6 +81,7 @@ public final class ReplicaLog implements MasterLog {
     private Optional<Outline> requestOutline(RemotingCommand request) throws IOException, InterruptedException {
         request.addExtField(LogStateProcessor.ALIGNS, "true");
         Map<String, String> state = state(request);
+        announcedTls = ReplicationTlsMode.announced(state.get(LogStateProcessor.TLS));
         if (!Boolean.parseBoolean(state.get(LogStateProcessor.LEADS))) {
             return Optional.empty();
         }
@@ -87,6 +90,11 @@ public final class ReplicaLog implements MasterLog {
                 state.containsKey(LogStateProcessor.EPOCHS) ? epochsIn(state) : epochs(),
                 beginIn(state),
                 Boolean.parseBoolean(state.get(LogStateProcessor.HAS_SEAL))));
+    }
+
+    @Override
+    public ReplicationTlsMode announcedTls() {
+        return announcedTls;
     }
 
     private Epochs epochsIn(Map<String, String> state) throws IOException {

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
+import io.mqcontroller.agent.core.health.ReplicationEncryption.ToMaster;
 import io.mqcontroller.agent.core.health.Work;
 import io.mqcontroller.agent.jobs.FirstRetries;
 import io.mqcontroller.agent.rocketmq.authentication.SlaveAuthentication;
@@ -7,11 +8,14 @@ import io.mqcontroller.agent.rocketmq.compat.DispatcherLoop;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.compat.WakeableHaClient;
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
+import io.mqcontroller.agent.rocketmq.link.Link;
+import io.mqcontroller.agent.rocketmq.link.ReplicationTls;
 import io.mqcontroller.agent.rocketmq.log.CopyCheck;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.replication.SyncedConfirmations.Confirmation;
 import io.mqcontroller.agent.rocketmq.tables.TopicGuard;
 import io.mqcontroller.agent.runtime.Clock;
+import io.mqcontroller.proto.config.ReplicationTlsMode;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
@@ -21,6 +25,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLException;
 import org.apache.rocketmq.common.utils.NetworkUtil;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
@@ -49,6 +55,8 @@ class AgentHaClient extends WakeableHaClient {
     /** The master closes the connection of a silent slave. */
     private static final long MAX_PAUSE_MS = 2_000;
 
+    private static final long TLS_TIMEOUT_MS = 10_000;
+
     private final DefaultMessageStore store;
     private final EpochFile epochs;
     private final SlaveLogPreparation preparation;
@@ -58,6 +66,10 @@ class AgentHaClient extends WakeableHaClient {
     private volatile BooleanSupplier dispensable = () -> false;
     private final TopicGuard topics;
     private final SlaveAuthentication authentication;
+    private final Supplier<ReplicationTls> tls;
+    /** Empty unless the present connection is encrypted. */
+    private volatile Optional<Link> encrypted = Optional.empty();
+
     private volatile HaHandshake handshake;
     /** Empty before the handshake of a connection is over. */
     private Optional<CopyCheck> copied = Optional.empty();
@@ -81,7 +93,8 @@ class AgentHaClient extends WakeableHaClient {
             SlaveLogPreparation preparation,
             BooleanSupplier inSyncStateSet,
             TopicGuard topics,
-            SlaveAuthentication authentication)
+            SlaveAuthentication authentication,
+            Supplier<ReplicationTls> tls)
             throws IOException {
         super(service, store, epochs, brokerId);
         this.store = store;
@@ -90,6 +103,7 @@ class AgentHaClient extends WakeableHaClient {
         this.inSyncStateSet = inSyncStateSet;
         this.topics = topics;
         this.authentication = authentication;
+        this.tls = tls;
         reserve = new StoreReserve(store);
     }
 
@@ -122,7 +136,47 @@ class AgentHaClient extends WakeableHaClient {
                 && interruptibly(() -> preparation.awaitPlan(master))
                 && (inSyncStateSet.getAsBoolean() || !preparation.postponesTruncation(this::replicates))
                 && (preparation.prepare(master) || preparation.mustGoByEpochs(this::replicates))
-                && super.connectMaster();
+                && connectLink(tls.get(), getHaMasterAddress());
+    }
+
+    private boolean connectLink(ReplicationTls rules, String address) throws IOException {
+        // Where only the master's replication port responds, its mode is not known.
+        ReplicationTlsMode ofMaster = preparation
+                .masterTls()
+                .orElse(rules.mode() == ReplicationTlsMode.ENFORCING ? rules.mode() : ReplicationTlsMode.OFF);
+        boolean required = rules.isRequiredWith(ofMaster);
+        encrypted = Optional.empty();
+        try {
+            boolean encrypts = rules.appliesTo(ofMaster) && (required || !rules.hasFailedWith(address));
+            if (super.connectMaster() && (!encrypts || interruptibly(() -> encrypt(rules, address)))) {
+                return true;
+            }
+        } catch (SSLException e) {
+            if (required) {
+                authentication.onTlsFailure(e);
+            } else {
+                LOG.warn("agent: replicating in plaintext, because TLS with {} fails: {}", address, e.getMessage());
+            }
+        } catch (IOException e) {
+            LOG.debug("agent: the TLS handshake with " + address + " did not finish", e);
+        }
+        closeMaster();
+        return false;
+    }
+
+    private boolean encrypt(ReplicationTls rules, String address) throws IOException {
+        Link link = new Link(StoreInternals.socketOf(this), TLS_TIMEOUT_MS);
+        encrypted = Optional.of(link);
+        rules.connect(link, address);
+        return true;
+    }
+
+    /** For any thread. */
+    ToMaster linkState() {
+        if (isStopped() || getCurrentState() != HAConnectionState.TRANSFER) {
+            return ToMaster.NONE;
+        }
+        return encrypted.isPresent() ? ToMaster.TLS : ToMaster.PLAINTEXT;
     }
 
     @Override
@@ -148,6 +202,9 @@ class AgentHaClient extends WakeableHaClient {
                 HaHandshake.parse(read).ifPresentOrElse(this::onHandshake, this::giveUpIfOverdue);
             }
         });
+        LinkStreams streams = new LinkStreams(() -> encrypted);
+        StoreInternals.wrapReader(this, streams::reader);
+        StoreInternals.wrapWriter(this, streams::writer);
         StoreInternals.wrapWriter(this, writer -> new HAWriter() {
             @Override
             public boolean write(SocketChannel channel, ByteBuffer frame) throws IOException {

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.replication;
 import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.EpochHistory;
 import io.mqcontroller.agent.core.Unfitness;
+import io.mqcontroller.agent.core.health.ReplicationEncryption;
 import io.mqcontroller.agent.core.health.Work;
 import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.rocketmq.authentication.PendingConnections;
@@ -15,6 +16,8 @@ import io.mqcontroller.agent.rocketmq.compat.Feature;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease.Trait;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
+import io.mqcontroller.agent.rocketmq.link.Link;
+import io.mqcontroller.agent.rocketmq.link.ReplicationTls;
 import io.mqcontroller.agent.rocketmq.log.LogPreloader;
 import io.mqcontroller.agent.rocketmq.log.LogResidue;
 import io.mqcontroller.agent.rocketmq.log.LogTail;
@@ -25,6 +28,7 @@ import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import io.mqcontroller.agent.rocketmq.tables.TopicGuard;
 import io.mqcontroller.agent.runtime.WorkMonitor;
 import io.mqcontroller.agent.truncation.AckWatermark;
+import io.mqcontroller.proto.config.ReplicationTlsMode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -216,11 +220,15 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         }
     }
 
-    private void serve(SocketChannel channel, SlaveHandshake handshake) throws IOException {
-        HAConnection connection = new AuthenticatedConnection(this, channel, epochs, handshake, progressed);
+    private void serve(Link link, SlaveHandshake handshake) throws IOException {
+        HAConnection connection = new AuthenticatedConnection(this, link.socket(), epochs, handshake, progressed);
 
         if (Feature.JOINED_FRAMES.isAvailable()) {
             FrameJoiner.addTo(connection);
+        }
+        if (link.isEncrypted()) {
+            LinkStreams streams = new LinkStreams(() -> Optional.of(link));
+            StoreInternals.wrapStreams(connection, streams::reader, streams::writer);
         }
         // RocketMQ holds this lock while it ends all connections. It would miss one that is starting, or throw.
         synchronized (connectionList) {
@@ -236,6 +244,20 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         if (acceptSocketService.isStopped()) {
             connection.shutdown();
         }
+    }
+
+    public ReplicationEncryption encryption() {
+        ReplicationTls tls = authenticator.tls();
+        return new ReplicationEncryption(
+                tls.mode(),
+                getHAClient() instanceof AgentHaClient client
+                        ? client.linkState()
+                        : ReplicationEncryption.ToMaster.NONE,
+                tls.problem());
+    }
+
+    public ReplicationTlsMode tlsMode() {
+        return authenticator.tls().mode();
     }
 
     /** Disconnects the replicas that the controllers no longer know. */
@@ -354,7 +376,8 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
                         preparation,
                         inSyncStateSet,
                         topics,
-                        authentication);
+                        authentication,
+                        () -> authenticator.tls());
                 client.paceBy(() -> masterEnd.getAsLong(), () -> members.getAsInt() >= minimum());
                 StoreInternals.replaceClient(this, client);
             } catch (IOException e) {

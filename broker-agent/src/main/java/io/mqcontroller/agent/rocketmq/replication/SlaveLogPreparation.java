@@ -17,6 +17,7 @@ import io.mqcontroller.agent.rocketmq.peers.ParkedRequests;
 import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.truncation.AckWatermark;
 import io.mqcontroller.agent.truncation.TailOrigin;
+import io.mqcontroller.proto.config.ReplicationTlsMode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -75,6 +76,8 @@ public final class SlaveLogPreparation {
     private final Map<String, Runnable> deferred = new ConcurrentHashMap<>();
 
     private String master;
+    private MasterLog askedLog;
+    private Optional<ReplicationTlsMode> masterTls = Optional.empty();
     private boolean alignedBefore;
     private FutureTask<Optional<Plan>> planning;
 
@@ -91,6 +94,11 @@ public final class SlaveLogPreparation {
     /** Why this log can't be made to agree with the master's; empty when it can. */
     public Optional<Unfitness> problem() {
         return problem;
+    }
+
+    /** What the present master has announced last; empty if it has not responded yet. */
+    Optional<ReplicationTlsMode> masterTls() {
+        return masterTls;
     }
 
     boolean isAlignedWith(String masterAddress) {
@@ -158,6 +166,7 @@ public final class SlaveLogPreparation {
             if (plan.isEmpty() || plan.get().logEnd() != log.end()) {
                 return false;
             }
+            masterTls = Optional.of(askedLog.announcedTls());
             carryOut(plan.get());
             alignedBefore = true;
             onAligned(masterAddress);
@@ -224,6 +233,7 @@ public final class SlaveLogPreparation {
 
     private void plan(String masterAddress) {
         if (!masterAddress.equals(master)) {
+            masterTls = Optional.empty();
             outages = newOutageLog();
             silentSinceMs = Optional.empty();
         }
@@ -231,7 +241,8 @@ public final class SlaveLogPreparation {
             planning.cancel(true);
         }
         master = masterAddress;
-        LogAlignment alignment = new LogAlignment(log, starts(epochs.getAllEntries()), masters.apply(masterAddress));
+        askedLog = masters.apply(masterAddress);
+        LogAlignment alignment = new LogAlignment(log, starts(epochs.getAllEntries()), askedLog);
         planning = new FutureTask<>(alignment::plan);
         JobKind.ALIGN_LOG.execute(planning);
     }

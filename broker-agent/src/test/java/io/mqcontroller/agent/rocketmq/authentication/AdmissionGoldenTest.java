@@ -6,6 +6,7 @@ import io.mqcontroller.agent.compatibility.FormatFacts;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.runtime.ControllerAccess.User;
+import io.mqcontroller.proto.config.ReplicationTlsMode;
 import java.util.List;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.jspecify.annotations.NullMarked;
@@ -34,7 +35,7 @@ class AdmissionGoldenTest {
         question.getExtFields().forEach((name, value) -> facts.add("request field " + name, value));
         // Each process draws its own number.
         String process = Long.toString(ReplicationProbe.PROCESS);
-        new CredentialsQuestion(credentials)
+        new CredentialsQuestion(credentials, ReplicationTlsMode.OFF)
                 .processRequest(null, question)
                 .getExtFields()
                 .forEach((name, value) ->

@@ -6,6 +6,7 @@ import io.mqcontroller.agent.rocketmq.authentication.CredentialsQuestion.Answer;
 import io.mqcontroller.agent.rocketmq.peers.FakePeers;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.runtime.ControllerAccess.User;
+import io.mqcontroller.proto.config.ReplicationTlsMode;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.List;
 import org.apache.rocketmq.remoting.exception.RemotingConnectException;
@@ -26,7 +27,7 @@ class CredentialsQuestionTest {
     }
 
     private static NettyRequestProcessor agent(GroupIdentity group, User... users) {
-        return group.guard(new CredentialsQuestion(new BrokerCredentials(List.of(users))));
+        return group.guard(new CredentialsQuestion(new BrokerCredentials(List.of(users)), ReplicationTlsMode.OFF));
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.ReplicaView;
 import io.mqcontroller.agent.rocketmq.authentication.CredentialsQuestion.Answer;
+import io.mqcontroller.agent.rocketmq.link.ReplicationTls;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.runtime.ControllerAccess.User;
 import java.io.IOException;
@@ -73,6 +74,7 @@ class ReplicaAuthenticatorTest {
         authenticator = new ReplicaAuthenticator(
                 new BrokerCredentials(List.of(users)),
                 GROUP,
+                ReplicationTls.off(""),
                 replicas,
                 address -> {
                     questions.incrementAndGet();

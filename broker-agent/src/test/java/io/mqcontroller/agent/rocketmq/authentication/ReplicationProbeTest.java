@@ -3,13 +3,17 @@ package io.mqcontroller.agent.rocketmq.authentication;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.rocketmq.link.Link;
+import io.mqcontroller.agent.rocketmq.link.ReplicationTls;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.runtime.ControllerAccess.User;
 import io.mqcontroller.proto.config.Addresses;
+import io.mqcontroller.proto.config.ReplicationTlsMode;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
+import java.nio.channels.ServerSocketChannel;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -26,19 +30,26 @@ class ReplicationProbeTest {
     }
 
     private static String probe(BrokerCredentials from, BrokerCredentials to, long process) throws Exception {
-        try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        try (ServerSocketChannel listener = ServerSocketChannel.open()) {
+            ServerSocket port = listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                    .socket();
             String address = Addresses.of(port.getInetAddress().getHostAddress(), port.getLocalPort());
             CompletableFuture<String> outcome = CompletableFuture.supplyAsync(() -> {
                 try {
-                    new ReplicationProbe(from, GROUP).send(address, process, 60_000);
+                    new ReplicationProbe(from, GROUP, ReplicationTls.off(""))
+                            .send(address, process, ReplicationTlsMode.OFF, 60_000);
                     return "accepted";
                 } catch (IOException e) {
                     return e.toString();
                 }
             });
-            try (Socket socket = port.accept()) {
+            try (Link socket = new Link(listener.accept(), 60_000)) {
                 ReplicaAuthenticator authenticator = new ReplicaAuthenticator(
-                        to, GROUP, new KnownReplicas(List::of), any -> CredentialsQuestion.Answer.NONE);
+                        to,
+                        GROUP,
+                        ReplicationTls.off(""),
+                        new KnownReplicas(List::of),
+                        any -> CredentialsQuestion.Answer.NONE);
                 assertEquals(Optional.empty(), authenticator.accept(socket), "a probe never replicates");
             }
             return outcome.get();

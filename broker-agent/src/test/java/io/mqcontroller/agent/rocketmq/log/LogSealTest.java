@@ -11,6 +11,7 @@ import io.mqcontroller.agent.rocketmq.peers.Peers;
 import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
 import io.mqcontroller.agent.rocketmq.replication.StoreScenario;
 import io.mqcontroller.agent.runtime.AgentRequest;
+import io.mqcontroller.proto.config.ReplicationTlsMode;
 import java.util.List;
 import java.util.Map;
 import org.apache.rocketmq.remoting.protocol.EpochEntry;
@@ -48,7 +49,8 @@ class LogSealTest extends StoreScenario {
     }
 
     private ReplicaLog served(LogRanges log) {
-        LogStateProcessor state = new LogStateProcessor(() -> true, log, () -> List.of(new EpochEntry(1, 0)));
+        LogStateProcessor state =
+                new LogStateProcessor(() -> true, log, () -> List.of(new EpochEntry(1, 0)), ReplicationTlsMode.OFF);
         Peers peers = FakePeers.of(request -> {
             requests++;
             return request.getCode() == AgentRequest.LOG_STATE.code()

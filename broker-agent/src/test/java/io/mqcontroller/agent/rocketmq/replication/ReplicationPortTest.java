@@ -9,6 +9,7 @@ import io.mqcontroller.agent.rocketmq.authentication.BrokerCredentials;
 import io.mqcontroller.agent.rocketmq.authentication.CredentialsQuestion.Answer;
 import io.mqcontroller.agent.rocketmq.authentication.KnownReplicas;
 import io.mqcontroller.agent.rocketmq.authentication.ReplicaAuthenticator;
+import io.mqcontroller.agent.rocketmq.link.ReplicationTls;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -45,6 +46,7 @@ class ReplicationPortTest extends StoreScenario {
                 .authenticateBy(new ReplicaAuthenticator(
                         BrokerCredentials.parse(credentials),
                         new GroupIdentity("c", "a"),
+                        ReplicationTls.off(""),
                         new KnownReplicas(() -> known),
                         address -> Answer.AUTHENTICATES));
     }

@@ -25,6 +25,7 @@ import io.mqcontroller.agent.store.StoreCheck;
 import io.mqcontroller.agent.store.StoreRepair;
 import io.mqcontroller.agent.tables.PendingChange;
 import io.mqcontroller.agent.tables.SharedLedger;
+import io.mqcontroller.proto.config.ReplicationTlsMode;
 import io.mqcontroller.proto.config.StoreFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -512,6 +513,11 @@ public final class StoreReplica implements AutoCloseable {
                     throw new IOException("no answer");
                 }
                 return new Epochs(StoreReplica.this.epochs(), ranges().end());
+            }
+
+            @Override
+            public ReplicationTlsMode announcedTls() {
+                return replication.tlsMode();
             }
 
             @Override

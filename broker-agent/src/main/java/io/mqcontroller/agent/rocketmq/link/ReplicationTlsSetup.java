@@ -1,0 +1,78 @@
+package io.mqcontroller.agent.rocketmq.link;
+
+import io.mqcontroller.agent.core.AgentKeys;
+import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
+import io.mqcontroller.agent.rocketmq.config.TlsFiles;
+import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
+import io.mqcontroller.agent.runtime.AgentConfig;
+import io.mqcontroller.proto.config.ReplicationTlsMode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.rocketmq.remoting.common.TlsMode;
+import org.apache.rocketmq.remoting.netty.TlsHelper;
+import org.apache.rocketmq.remoting.netty.TlsSystemConfig;
+import org.jspecify.annotations.NullMarked;
+
+/** Makes a broker's {@link ReplicationTls} from its key and from RocketMQ's TLS settings. */
+@NullMarked
+public final class ReplicationTlsSetup {
+    private ReplicationTlsSetup() {}
+
+    /** @throws IllegalArgumentException if the broker is to enforce TLS, and cannot */
+    public static ReplicationTls of(BrokerSettings settings) {
+        ReplicationTlsMode mode = AgentConfig.withoutHost(settings.properties()).get(AgentKeys.REPLICATION_TLS);
+        boolean enforcing = mode == ReplicationTlsMode.ENFORCING;
+        boolean dialsWithTls = settings.client().isUseTLS();
+        if (enforcing && !dialsWithTls) {
+            throw new IllegalArgumentException("replicationTls=enforcing needs useTLS=true, because repairs and"
+                    + " forwarded sends carry messages to the other brokers' client ports");
+        }
+        if (mode == ReplicationTlsMode.OFF || (!dialsWithTls && TlsSystemConfig.tlsMode == TlsMode.DISABLED)) {
+            return ReplicationTls.off("");
+        }
+        try {
+            Optional<ReplicaCertificates.Files> files = files();
+            if (files.isPresent()) {
+                GroupIdentity group = GroupIdentity.of(settings.broker());
+                return new ReplicationTls(
+                        mode,
+                        TlsFiles.follow(
+                                group.cluster(),
+                                group.brokerName(),
+                                () -> ReplicaCertificates.load(files.get(), group)));
+            }
+        } catch (IOException | CertificateException | IllegalArgumentException e) {
+            if (enforcing) {
+                throw new IllegalArgumentException("replicationTls is enforcing, but " + e.getMessage(), e);
+            }
+            return ReplicationTls.off(String.valueOf(e.getMessage()));
+        }
+        if (enforcing) {
+            throw new IllegalArgumentException("replicationTls=enforcing needs tls.server.certPath, tls.server.keyPath,"
+                    + " tls.client.trustCertPath and tls.test.mode.enable=false; \"mqctl cert create\" writes them");
+        }
+        return ReplicationTls.off("");
+    }
+
+    private static Optional<ReplicaCertificates.Files> files() throws IOException, CertificateException {
+        if (Path.of(TlsSystemConfig.tlsConfigFile).toFile().exists()) {
+            // RocketMQ reads that file only when it builds a context.
+            TlsHelper.buildSslContext(true);
+        }
+        String password = TlsSystemConfig.tlsServerKeyPassword;
+        return Stream.of(TlsSystemConfig.tlsClientTrustCertPath, TlsSystemConfig.tlsServerTrustCertPath)
+                .filter(TlsFiles::isSet)
+                .findFirst()
+                .filter(any -> !TlsSystemConfig.tlsTestModeEnable
+                        && TlsFiles.isSet(TlsSystemConfig.tlsServerCertPath)
+                        && TlsFiles.isSet(TlsSystemConfig.tlsServerKeyPath))
+                .map(authorities -> new ReplicaCertificates.Files(
+                        Path.of(TlsSystemConfig.tlsServerCertPath),
+                        Path.of(TlsSystemConfig.tlsServerKeyPath),
+                        TlsFiles.isSet(password) ? password : null,
+                        Path.of(authorities)));
+    }
+}

@@ -1,0 +1,154 @@
+package io.mqcontroller.agent.rocketmq.replication;
+
+import static io.mqcontroller.agent.rocketmq.replication.StoreReplica.within;
+import static io.mqcontroller.proto.config.ReplicationTlsMode.ENFORCING;
+import static io.mqcontroller.proto.config.ReplicationTlsMode.OFF;
+import static io.mqcontroller.proto.config.ReplicationTlsMode.PERMISSIVE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.agent.core.ReplicaView;
+import io.mqcontroller.agent.core.health.ReplicationEncryption.ToMaster;
+import io.mqcontroller.agent.rocketmq.authentication.BrokerCredentials;
+import io.mqcontroller.agent.rocketmq.authentication.CredentialsQuestion.Answer;
+import io.mqcontroller.agent.rocketmq.authentication.KnownReplicas;
+import io.mqcontroller.agent.rocketmq.authentication.ReplicaAuthenticator;
+import io.mqcontroller.agent.rocketmq.link.ReplicaCertificates;
+import io.mqcontroller.agent.rocketmq.link.ReplicationTls;
+import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
+import io.mqcontroller.proto.config.ReplicationTlsMode;
+import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.util.SelfSignedCertificate;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.apache.rocketmq.store.ha.HAConnectionState;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Runs RocketMQ's replication inside TLS. Replica 1 uses the JDK, and the others BoringSSL if the release has it. */
+@NullMarked
+@Tag("stores")
+@SuppressWarnings("deprecation") // The Netty of RocketMQ 5.3.0 has no other way to make a certificate.
+class EncryptedReplicationTest extends StoreScenario {
+    private static final GroupIdentity GROUP = new GroupIdentity("c", "a");
+    private static final List<ReplicaView> KNOWN = LongStream.of(1, 2, 3)
+            .mapToObj(id -> new ReplicaView(id, "127.0.0.1:1", "", true, true))
+            .toList();
+
+    private final List<SelfSignedCertificate> made = new ArrayList<>();
+
+    @AfterEach
+    void deleteCertificates() {
+        made.forEach(SelfSignedCertificate::delete);
+    }
+
+    @Test
+    void theLogsAreEqualAfterABacklogAndAChangeOfMaster() throws Exception {
+        SelfSignedCertificate shared = newCertificate();
+        StoreReplica first = replica(1, ENFORCING, shared);
+        StoreReplica second = replica(2, PERMISSIVE, shared);
+        StoreReplica third = replica(3, ENFORCING, shared);
+        first.lead(1, Set.of(1L));
+        // More than the sockets' buffers hold, in frames of several records.
+        first.write("x".repeat(20_000), 400);
+        assertFollow(first, 1, ToMaster.TLS, second, third);
+
+        second.lead(2, Set.of(2L));
+        assertFollow(second, 2, ToMaster.TLS, first, third);
+    }
+
+    @Test
+    void permissiveReplicasFallBackToPlaintext() throws Exception {
+        StoreReplica master = replica(1, PERMISSIVE, newCertificate());
+        StoreReplica ofOtherCa = replica(2, PERMISSIVE, newCertificate());
+        StoreReplica off = replica(3, OFF, newCertificate());
+        master.lead(1, Set.of(1L));
+
+        assertFollow(master, 1, ToMaster.PLAINTEXT, ofOtherCa, off);
+        assertTrue(ofOtherCa.replication().encryption().problem().contains("trusted CA"));
+    }
+
+    @Test
+    void anEnforcingMasterGivesNothingToAnotherCaOrInPlaintext() throws Exception {
+        StoreReplica master = replica(1, ENFORCING, newCertificate());
+        master.lead(1, Set.of(1L));
+        master.write("message", 10);
+
+        assertRejected(replica(2, PERMISSIVE, newCertificate()), master, "trusted CA");
+        assertRejected(replica(3, OFF, newCertificate()), master, "it enforces");
+        try (Socket older = new Socket(
+                InetAddress.getLoopbackAddress(),
+                master.store().getMessageStoreConfig().getHaListenPort())) {
+            older.getOutputStream()
+                    .write(ByteBuffer.allocate(16)
+                            .putInt(HAConnectionState.HANDSHAKE.ordinal())
+                            .putInt(0)
+                            .putLong(2)
+                            .array());
+            ByteBuffer response = ByteBuffer.wrap(older.getInputStream().readAllBytes());
+            assertEquals(HAConnectionState.SHUTDOWN.ordinal(), response.getInt());
+            assertEquals(20, response.limit());
+        }
+    }
+
+    @Test
+    void anEnforcingSlaveTakesNothingInPlaintext() throws Exception {
+        StoreReplica master = replica(1, OFF, newCertificate());
+        master.lead(1, Set.of(1L));
+        master.write("message", 10);
+
+        assertRejected(replica(2, ENFORCING, newCertificate()), master, "does not encrypt");
+    }
+
+    private static void assertFollow(StoreReplica master, int epoch, ToMaster link, StoreReplica... slaves)
+            throws Exception {
+        for (StoreReplica slave : slaves) {
+            slave.follow(master, epoch);
+            master.write("live", 50);
+            slave.awaitAllOf(master);
+            slave.assertSameAs(master);
+            assertEquals(link, slave.replication().encryption().link());
+        }
+    }
+
+    private static void assertRejected(StoreReplica slave, StoreReplica master, String cause) throws Exception {
+        slave.follow(master, 1);
+        within("the slave names the cause").until(() -> slave.replication()
+                .logProblem()
+                .filter(problem -> problem.text().contains(cause))
+                .isPresent());
+        assertEquals(0, slave.ranges().end());
+        assertEquals(List.of(), master.replication().getConnectionList());
+    }
+
+    private SelfSignedCertificate newCertificate() throws Exception {
+        made.add(new SelfSignedCertificate("broker-" + made.size(), "EC", 256));
+        return made.get(made.size() - 1);
+    }
+
+    private StoreReplica replica(long id, ReplicationTlsMode mode, SelfSignedCertificate own) throws Exception {
+        Path certificate = own.certificate().toPath();
+        ReplicaCertificates.Files files =
+                new ReplicaCertificates.Files(certificate, own.privateKey().toPath(), null, certificate);
+        ReplicaCertificates certificates = id == 1
+                ? new ReplicaCertificates(files, GROUP, SslProvider.JDK)
+                : ReplicaCertificates.load(files, GROUP);
+        StoreReplica replica = new StoreReplica(folder.resolve(Long.toString(id)), id, replicas).open();
+        replica.replication()
+                .authenticateBy(new ReplicaAuthenticator(
+                        BrokerCredentials.parse("{\"accessKey\":\"inner\",\"secretKey\":\"right\"}"),
+                        GROUP,
+                        new ReplicationTls(mode, () -> certificates),
+                        new KnownReplicas(() -> KNOWN),
+                        address -> Answer.AUTHENTICATES));
+        return replica;
+    }
+}

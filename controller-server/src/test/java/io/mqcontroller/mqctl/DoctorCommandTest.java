@@ -75,6 +75,38 @@ class DoctorCommandTest {
     }
 
     @Test
+    void eachReplicationLinkIsReported() {
+        addLink(2, "permissive", "none", "");
+        addLink(3, "permissive", "tls", "");
+        addLink(4, "permissive", "plaintext", "its certificate has expired");
+        moreReplicas.add(ReplicaDetails.newBuilder()
+                .setBrokerId(5)
+                .setAddress("older:1")
+                .setAlive(true)
+                .build());
+
+        ctl.expect(
+                1,
+                "doctor",
+                "ok     TLS: replication to b3:1 is encrypted, which replicationTls = enforcing would require",
+                "warn   TLS: replication is not encrypted to b4:1, older:1",
+                "warn   TLS: b4:1 cannot encrypt replication: its certificate has expired");
+    }
+
+    private void addLink(int id, String mode, String link, String problem) {
+        ReplicaDetails.Builder replica = ReplicaDetails.newBuilder()
+                .setBrokerId(id)
+                .setAddress("b" + id + ":1")
+                .setAlive(true);
+        replica.getHealthBuilder()
+                .getReplicationTlsBuilder()
+                .setMode(mode)
+                .setLink(link)
+                .setProblem(problem);
+        moreReplicas.add(replica.build());
+    }
+
+    @Test
     void connectionsAreAddedUpAndEachHostIsNamedOnce() {
         ConnectionCount.Builder java = ConnectionCount.newBuilder().setCount(1).addExamples("a (Java 5.5.1)");
         addReplica(2, ConnectedClients.newBuilder().setWithoutTls(java).setWithFailoverBug(java));
@@ -106,6 +138,7 @@ class DoctorCommandTest {
         } else if (request.getOperator().hasGroups()) {
             reply.getGroupsBuilder()
                     .addGroupsBuilder()
+                    .setMaster(2)
                     .addAllReplicas(moreReplicas)
                     .addReplicasBuilder()
                     .setBrokerId(1)

@@ -1,5 +1,6 @@
 package io.mqcontroller.mqctl.doctor;
 
+import io.mqcontroller.mqctl.group.ReplicationLinks;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.ReplicaDetails;
 import io.mqcontroller.proto.controller.ReplicaHealth;
@@ -7,12 +8,14 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /** Collects which servers require TLS, for each kind of port. The controllers' main port is reported with their authentication. */
 @NullMarked
 final class TlsModes {
     static final String REQUIRING_TLS = "see \"Requiring TLS of applications\" in docs/security.md";
+    private static final String ENCRYPTING = "see \"Encrypted replication\" in docs/security.md";
     private static final String WHAT = "TLS";
 
     enum Port {
@@ -40,6 +43,7 @@ final class TlsModes {
         UNKNOWN
     }
 
+    private List<ReplicationLinks> replication = List.of();
     private final Map<Port, Map<Mode, List<String>>> servers = new EnumMap<>(Port.class);
 
     void add(Port port, String server, Mode mode) {
@@ -56,6 +60,7 @@ final class TlsModes {
     }
 
     void addBrokers(List<GroupDetails> groups) {
+        replication = groups.stream().map(ReplicationLinks::new).toList();
         for (GroupDetails group : groups) {
             for (ReplicaDetails replica : group.getReplicasList()) {
                 ReplicaHealth health = replica.getHealth();
@@ -79,10 +84,35 @@ final class TlsModes {
             if (!servers.containsKey(Port.NAME_SERVER)) {
                 findings.add(finding(Port.NAME_SERVER, Mode.UNKNOWN, ""));
             }
-            // No setting changes this, so a warning would make --strict fail on every cluster.
-            findings.add(new Finding(WHAT, "replication is not encrypted; keep haListenPort on a trusted network", ""));
+            findings.addAll(replicationFindings());
         }
         return findings;
+    }
+
+    private List<Finding> replicationFindings() {
+        List<Finding> findings = new ArrayList<>();
+        List<String> encrypted = collect(ReplicationLinks::encrypted);
+        List<String> plaintext = collect(ReplicationLinks::plaintext);
+        if (!encrypted.isEmpty()) {
+            boolean enforced = replication.stream().allMatch(ReplicationLinks::isEnforced);
+            findings.add(new Finding(
+                    WHAT,
+                    "replication to " + Finding.some(encrypted) + " is encrypted, which "
+                            + (enforced ? "every broker enforces" : "replicationTls = enforcing would require"),
+                    ""));
+        }
+        if (replication.stream().noneMatch(ReplicationLinks::canEncrypt)) {
+            // The client ports' findings already warn of missing certificates.
+            findings.add(new Finding(WHAT, "replication is not encrypted; keep haListenPort on a trusted network", ""));
+        } else if (!plaintext.isEmpty()) {
+            findings.add(Finding.warn(WHAT, "replication is not encrypted to " + Finding.some(plaintext), ENCRYPTING));
+        }
+        collect(ReplicationLinks::problems).forEach(problem -> findings.add(Finding.warn(WHAT, problem, ENCRYPTING)));
+        return findings;
+    }
+
+    private List<String> collect(Function<ReplicationLinks, List<String>> part) {
+        return replication.stream().flatMap(links -> part.apply(links).stream()).toList();
     }
 
     private static Finding finding(Port port, Mode mode, String where) {

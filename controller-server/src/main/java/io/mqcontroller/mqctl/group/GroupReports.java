@@ -227,6 +227,7 @@ public final class GroupReports {
                 .filter(ReplicaDetails::getLacksBacklog)
                 .forEach(replica -> report.line(missingBeginning(replica) + " while it is master", Tone.WARNING));
         HealthReports.addTo(report, group);
+        new ReplicationLinks(group).addTo(report);
         describeIncidents(report, group);
         report.table(replicas(group));
         masterOf(group).ifPresent(master -> explainOlderEpochs(report, group, master));

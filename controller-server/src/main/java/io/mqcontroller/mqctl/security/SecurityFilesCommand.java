@@ -56,6 +56,9 @@ abstract class SecurityFilesCommand extends SessionCommand {
 
     private final String kind;
 
+    /** By the name of a group's directory. */
+    private final Map<String, String> replicationTls = new HashMap<>();
+
     /** @param kind of the report */
     SecurityFilesCommand(String kind) {
         this.kind = kind;
@@ -99,6 +102,7 @@ abstract class SecurityFilesCommand extends SessionCommand {
     Map<String, ConfigTemplate> addGroups(CertificateFolder folder, Map<String, String> brokerKeys)
             throws IOException, CallException {
         Map<String, ConfigTemplate> groups = new LinkedHashMap<>();
+        ReplicationTlsChoice choice = new ReplicationTlsChoice(session(), existingBrokerFiles());
         for (Path file : brokerFiles) {
             ConfigTemplate broker = new ConfigTemplate(file, brokerKeys.keySet());
             Optional<String> error = broker.find("masterLeaseMode").flatMap(BrokerConf::leaseModeError);
@@ -113,11 +117,17 @@ abstract class SecurityFilesCommand extends SessionCommand {
                                             ExitCode.USAGE,
                                             file
                                                     + " has no brokerName; set it, because each certificate is limited to one group")));
-            if (groups.put(folder.addGroup(group), broker) != null) {
+            String directory = folder.addGroup(group);
+            if (groups.put(directory, broker) != null) {
                 throw new CallException(
                         ExitCode.USAGE,
                         file + " is the second file for the group " + group + "; give one for each group");
             }
+            choice.choose(
+                            clusterNameOf(broker) + "/" + group.brokerName(),
+                            file,
+                            options.out.resolve(directory).resolve("broker.conf"))
+                    .ifPresent(mode -> replicationTls.put(directory, mode));
         }
         return groups;
     }
@@ -133,6 +143,8 @@ abstract class SecurityFilesCommand extends SessionCommand {
             Map<String, String> keys = new HashMap<>(brokerKeys);
             keys.put("brokerClusterName", clusterNameOf(broker));
             keys.put("controllerAddr", broker.find("controllerAddr").orElse(addressesOf(cluster)));
+            Optional.ofNullable(replicationTls.get(group.getKey()))
+                    .ifPresent(mode -> keys.put(ReplicationTlsChoice.KEY, mode));
             folder.writePrivate(group.getKey(), "broker.conf", broker.with(keys));
             writeEnvironment(folder, group.getKey(), "broker.env");
         }
@@ -163,6 +175,7 @@ abstract class SecurityFilesCommand extends SessionCommand {
             return directories
                     .map(directory -> directory.resolve("broker.conf"))
                     .filter(Files::isRegularFile)
+                    .sorted()
                     .toList();
         }
     }

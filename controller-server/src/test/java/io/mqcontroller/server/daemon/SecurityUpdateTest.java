@@ -112,6 +112,23 @@ class SecurityUpdateTest {
         assertFalse(text("group-DefaultCluster-b/broker.env").contains("enforcing"));
     }
 
+    @Test
+    void aNewClusterEnforcesReplicationTlsAndAnExistingOneKeepsItsMode() throws IOException {
+        Path generated = secured.resolve("group-DefaultCluster-a/broker.conf");
+        assertTrue(Files.readString(generated).contains("replicationTls=enforcing\n"));
+
+        Files.writeString(generated, Files.readString(generated).replace("replicationTls=enforcing\n", ""));
+        assertTrue(run("update", "--days=10").text().contains("is up to date"));
+        Files.writeString(home.resolve("a.conf"), "brokerName=b\n");
+        assertEquals(0, run("add-group").exitCode());
+        assertFalse(text("group-DefaultCluster-b/broker.conf").contains("replicationTls"));
+
+        Files.writeString(home.resolve("a.conf"), "brokerName=a\nreplicationTls=enforcing\n");
+        Map<Path, String> before = files();
+        assertTrue(run("update").text().contains("cannot check whether replicationTls = enforcing"));
+        assertEquals(before, files());
+    }
+
     private void setPeers(String peers) throws IOException {
         Files.write(
                 home.resolve("c.conf"),

@@ -24,6 +24,28 @@ authorizationMetadataProvider: org.apache.rocketmq.auth.authorization.provider.L
 {{- end }}
 {{- end }}
 
+{{/*
+The replicationTls of a secured group. A new group enforces it, and an existing one keeps its mode. A renderer that cannot see the cluster,
+such as Argo CD's, cannot tell the two apart, and gets the mode that suits both.
+*/}}
+{{- define "rocketmq.replicationTls" -}}
+{{- $namespace := .root.Release.Namespace }}
+{{- $installed := dig "data" "broker.conf" "" (lookup "v1" "ConfigMap" $namespace .name) }}
+{{- $before := regexFind "(?m)^replicationTls = .*" $installed | trimPrefix "replicationTls = " }}
+{{- $isNew := and (not $installed) (lookup "v1" "Secret" $namespace .root.Values.global.rocketmq.tlsSecret) }}
+{{- $mode := ternary "enforcing" "permissive" (or (not (empty $isNew)) (eq $before "enforcing")) }}
+{{- if hasKey .values.configuration "replicationTls" }}
+{{- $mode = regexReplaceAll "^(false|disabled)$" (toString .values.configuration.replicationTls | lower) "off" }}
+{{- end }}
+{{- if regexMatch `^0\.[0-6]\.` (toString .root.Values.image.tag) }}
+{{- $mode = "off" }}
+{{- end }}
+{{- if and $installed (has (list ($before | default "off") $mode) (list (list "off" "enforcing") (list "enforcing" "off"))) }}
+{{- fail (printf "groups.%s: replicationTls would go from %s to %s, so a restarted broker could not replicate with the others; images up to 0.6.0 are always off; first upgrade with broker.configuration.replicationTls=permissive and a newer image" .group ($before | default "off") $mode) }}
+{{- end }}
+{{- $mode }}
+{{- end }}
+
 {{- define "rocketmq.brokerConf" -}}
 {{- $keys := include "rocketmq.brokerKeys" . | fromYaml }}
 {{- $fromEnvironment := list "brokerIP1" "brokerIP2" "innerClientAuthenticationCredentials" "initAuthenticationUser" }}
@@ -36,6 +58,9 @@ authorizationMetadataProvider: org.apache.rocketmq.auth.authorization.provider.L
 {{- fail (printf "groups.%s: the chart manages the key %s; remove it from configuration" $.group $key) }}
 {{- end }}
 {{- $_ := set $keys $key $value }}
+{{- end }}
+{{- if .root.Values.global.rocketmq.secured }}
+{{- $_ := set $keys "replicationTls" (include "rocketmq.replicationTls" .) }}
 {{- end }}
 {{- if gt (int $keys.minInSyncReplicas) (int .values.replicas) }}
 {{- fail (printf "groups.%s: minInSyncReplicas exceeds replicas, so every send would fail; lower it first" .group) }}

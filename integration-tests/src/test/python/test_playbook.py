@@ -11,7 +11,7 @@ from unittest import mock
 HOME = Path(__file__).resolve().parents[4]
 sys.path.insert(0, str(HOME / 'conf/ansible/roles/mqcontroller/module_utils'))
 
-from mqcontroller import checks, inspection, plan
+from mqcontroller import checks, inspection, installer, plan
 from mqcontroller.inventory import Inventory, Machine
 from mqcontroller.state import State
 from mqcontroller.system import Failure, attempt, fingerprints, unpack, write
@@ -134,6 +134,55 @@ class PlaybookTest(unittest.TestCase):
         inventory = self.inventory(second_group='a', require_tls=True, broker_settings={'haListenPort': 7, 'storePathCommitLog': '/log'})
         for text in ('in one group', 'need port 7', 'would use /log'):
             self.assert_reports(text, checks.inventory_problems(inventory))
+
+    def test_every_store_path_is_writable_and_mounted_first(self):
+        own = f'{self.desk}/broker'
+        settings = {'storePathCommitLog': '/disk2/log, /disk3/log/', 'storePathEpochFile': '/disk4/e/epochs',
+                    'storePathBrokerIdentity': f'{own}/id'}
+        inventory = self.inventory(broker_settings=settings)
+        override = self.render(inventory).contents[inventory.brokers[0].override]
+        for key in ('ReadWritePaths', 'RequiresMountsFor'):
+            self.assertIn(f'{key}=/disk2/log /disk3/log /disk4/e {own}\n', override)
+        self.assertEqual([own], self.inventory().brokers[0].directories())
+
+    def test_only_our_kernel_settings_are_applied(self):
+        for flags, expected in ((0, [('/etc/sysctl.d/60-mqbroker.conf',)]), (os.ST_RDONLY, [])):
+            with mock.patch.object(installer, 'run') as run, mock.patch('os.path.exists', return_value=True), \
+                    mock.patch('os.statvfs', return_value=SimpleNamespace(f_flag=flags)):
+                installer.apply_kernel_settings()
+            self.assertEqual(expected, [call.args[1:] for call in run.call_args_list])
+
+    def test_the_inventory_replaces_the_generated_replication_tls(self):
+        for settings, expected in (({}, 'enforcing'), ({'replicationTls': 'permissive'}, 'permissive')):
+            inventory = self.inventory(broker_settings=settings)
+            with mock.patch.object(plan.Renderer, '_generated', return_value='replicationTls=enforcing\n'):
+                renderer = plan.Renderer(inventory, inventory.machines[0], self.desk, {'mqcontroller': '/m', 'rocketmq': '/r'})
+            lines = [line for line in renderer.contents[inventory.brokers[0].conf].splitlines() if 'replicationTls' in line]
+            self.assertEqual(([f'replicationTls={expected}'], []), (lines, renderer.warnings))
+
+    def test_no_broker_goes_straight_between_off_and_enforcing(self):
+        broker = self.inventory(allow_downtime=False).brokers[0]
+        broker.conf, broker.override, wanted = (self.desk / name for name in ('broker.conf', 'override', 'wanted.conf'))
+
+        def is_allowed(release, mode, next_release, next_mode):
+            write(broker.override, f'exec {release}/bin/mqbroker -c x')
+            write(broker.conf, f'replicationTls={mode}')
+            write(wanted, f'replicationTls={next_mode}')
+            step = installer.Installer(broker.machine, {'releases': {'mqcontroller': next_release}, 'java_home': ''}, {})
+            with mock.patch.multiple(installer, Process=lambda service: SimpleNamespace(running=True),
+                                     run=lambda program, *_, **__: 'replicationTls=x' if program.startswith('/new') else ''):
+                try:
+                    step._check_replication_tls(broker, wanted)
+                except Failure:
+                    return False
+            return True
+
+        self.assertTrue(is_allowed('/old', 'permissive', '/new', 'permissive'))
+        self.assertTrue(is_allowed('/new', 'permissive', '/new', 'enforcing'))
+        self.assertTrue(is_allowed('/new', 'enforcing', '/new', 'permissive'))
+        self.assertFalse(is_allowed('/old', 'permissive', '/new', 'enforcing'))
+        self.assertFalse(is_allowed('/new', 'enforcing', '/old', 'enforcing'))
+        self.assertFalse(is_allowed('/new', 'enforcing', '/new', 'false'))
 
     def test_the_order_of_hosts_changes_nothing(self):
         self.assertEqual(self.render(self.inventory()).contents, self.render(self.inventory([3, 1, 2])).contents)

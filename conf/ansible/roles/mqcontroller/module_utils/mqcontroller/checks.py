@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Iterator
 
 from .inspection import is_usable_java, store_paths
-from .inventory import LISTS, SECOND_BROKER, TOKEN, Service
+from .inventory import LISTS, REPLICATION_TLS, SECOND_BROKER, TOKEN, Service
 from .state import State
 from .system import Failure, attempt
 
@@ -52,6 +52,9 @@ def inventory_problems(inventory):
     yield from (f'{count} controllers have the id {name}. Give each its own.' for name, count in ids.items() if count > 1)
     for machine in (service.machine for service in inventory.controllers if service.machine.replaces in ids):
         yield f'{machine.name} replaces the controller {machine.replaces}. Delete that controller from the inventory.'
+    for group in inventory.groups:
+        if len({str(broker.settings.get(REPLICATION_TLS)) for broker in inventory.replicas(group)}) > 1:
+            yield f'The brokers of {group} differ in {REPLICATION_TLS}. Set it once, for all machines.'
     for machine in inventory.machines:
         if SECOND_BROKER in machine.services:
             yield from (f'{machine.name}: {problem}' for problem in collisions(*machine.services_of('broker')))

@@ -85,7 +85,7 @@ def has_store(directories):
 
 
 def path_problems(machine):
-    for path in filter(None, [machine.java_home] + [service.directory for service in machine.services.values()]):
+    for path in filter(None, [machine.java_home] + [path for service in machine.services.values() for path in service.directories()]):
         if not re.fullmatch(r'/\S+', path) or f'{os.path.realpath(path)}/'.startswith(HIDDEN_FROM_SERVICES):
             yield f'The services cannot use {path}. Choose an absolute path without whitespace, outside {", ".join(HIDDEN_FROM_SERVICES)}.'
     if os.path.exists('/opt/mqcontroller') and not os.path.islink('/opt/mqcontroller'):

@@ -1,17 +1,19 @@
 """Compares a machine with its plan, and applies the plan. Each step reads the machine again, so that any step can be repeated."""
 import glob
 import os
+import re
 import shutil
 import tempfile
 import time
 from pathlib import Path
 
 from .inspection import has_store
-from .inventory import ETC, RELEASES, TOKEN
+from .inventory import ETC, KERNEL_SETTINGS, RELEASES, REPLICATION_TLS, TOKEN, Service
 from .process import Process
 from .system import Failure, attempt, digest, parse_settings, read, remove, run, unpack, wait, write
 
 SNAPSHOT = '/opt/.mqcontroller.snapshot'
+SYSTEMD_SYSCTL = ('/usr/lib/systemd/systemd-sysctl', '/lib/systemd/systemd-sysctl')
 
 
 def upload_of(release):
@@ -60,18 +62,37 @@ class Installer:
                 with tempfile.TemporaryDirectory() as directory:
                     write(f'{directory}/{broker.name}.conf', self.contents[broker.conf], 0o600)
                     self._run('mqbroker', '--check', '-c', f'{directory}/{broker.name}.conf')
+                    self._check_replication_tls(broker, f'{directory}/{broker.name}.conf')
         for link, target in links.items():
             remove(link)
             os.symlink(target, link)
         written = self._write(lambda file: not file['kind'])
         if brokers and written:
-            # systemd skips this unit in a container.
-            run('systemctl', 'restart', 'systemd-sysctl')
+            apply_kernel_settings()
         # Restored controllers elect among the replicas that they hear first. A broker opens no port until then.
         for broker in brokers:
             if self.plan['snapshot'] and not Process(broker).may_serve():
                 self._launch(broker)
         return {'changed': bool(missing or links or written)}
+
+    def _check_replication_tls(self, broker: Service, wanted_conf: str) -> None:
+        """Replicas restart one at a time, and one that enforces TLS cannot replicate with one that has none."""
+        modes = [tls_mode(read(conf)) for conf in (broker.conf, wanted_conf)]
+        if 'enforcing' not in modes or not Process(broker).running or broker.machine.allow_downtime:
+            return
+        installed = re.search(r'(\S+)/bin/mqbroker -c', read(broker.override))
+        releases = [installed and installed[1], self.plan['releases']['mqcontroller']]
+        before, after = (mode if release and self._encrypts(release, conf) else 'off'
+                         for mode, release, conf in zip(modes, releases, (broker.conf, wanted_conf)))
+        if {before, after} == {'off', 'enforcing'}:
+            raise Failure(f'{broker.unit} would go from {REPLICATION_TLS} {before} to {after}, and could not replicate with the other'
+                          ' brokers of its group. Releases up to 0.6.0 are always off. No service was restarted.',
+                          f'First run the playbook with "{REPLICATION_TLS}: permissive" in mqcontroller_broker_settings, and with'
+                          ' an mqcontroller_archive of 0.7.0 or later.')
+
+    def _encrypts(self, release: str, conf: str) -> bool:
+        """An agent prints only the keys that it knows."""
+        return REPLICATION_TLS in parse_settings(self._run('mqbroker', '-p', '-c', conf, release=release))
 
     def start(self, kind: str) -> dict:
         results = [self._start(service) for service in self.machine.services_of(kind)]
@@ -124,10 +145,10 @@ class Installer:
         links = {f'/opt/{name}': release for name, release in self.plan['releases'].items()}
         return {link: target for link, target in links.items() if is_free(link) and os.path.realpath(link) != os.path.realpath(target)}
 
-    def _run(self, program, *arguments):
+    def _run(self, program, *arguments, release=None):
         releases = self.plan['releases']
-        run(f'{releases["mqcontroller"]}/bin/{program}', *arguments,
-            JAVA_HOME=self.plan['java_home'], ROCKETMQ_HOME=releases.get('rocketmq', ''), MQCTL_CACHE='none')
+        return run(f'{release or releases["mqcontroller"]}/bin/{program}', *arguments,
+                   JAVA_HOME=self.plan['java_home'], ROCKETMQ_HOME=releases.get('rocketmq', ''), MQCTL_CACHE='none')
 
     def _write(self, selected):
         files = [file for file in self.plan['files'] if selected(file) and differs(file)]
@@ -148,7 +169,7 @@ class Installer:
             group = ['--user-group'] if attempt('getent', 'group', service.user).returncode else ['--gid', service.user]
             run('useradd', '--system', *group, '--no-create-home', '--shell', '/usr/sbin/nologin', service.user,
                 PATH=os.environ['PATH'] + ':/usr/sbin')
-        for directory, mode in ((f'{ETC}/{service.holder}', 0o700), (service.directory, 0o755)):
+        for directory, mode in ((f'{ETC}/{service.holder}', 0o700), *((path, 0o755) for path in service.directories())):
             os.makedirs(directory, mode, exist_ok=True)
             shutil.chown(directory, service.user, service.user)
         os.chmod(ETC, 0o755)
@@ -179,6 +200,19 @@ class Installer:
                 yield f'{service.unit} does not listen on port {service.port}. See "journalctl -u {service.unit}".'
 
         wait(obstacles, self.machine.wait_seconds, interval=1)
+
+
+def tls_mode(conf: str) -> str:
+    """YAML turns an unquoted "off" into false."""
+    mode = parse_settings(conf).get(REPLICATION_TLS, 'permissive').lower()
+    return 'off' if mode in ('disabled', 'false') else mode
+
+
+def apply_kernel_settings() -> None:
+    """A restart of systemd's unit would apply every file of the machine, and revert what was set at run time."""
+    # A container may not change them.
+    if not any(os.statvfs(f'/proc/sys/{part}').f_flag & os.ST_RDONLY for part in ('net', 'vm')):
+        run(next(filter(os.path.exists, SYSTEMD_SYSCTL)), KERNEL_SETTINGS)
 
 
 def set_aside(store):

@@ -1,4 +1,5 @@
 """Describes the machines and services that the inventory asks for."""
+import os
 import re
 from pathlib import Path
 
@@ -7,6 +8,7 @@ from .system import Failure
 ETC = '/etc/mqcontroller'
 UNITS = '/etc/systemd/system'
 RELEASES = '/opt/mqcontroller-releases'
+KERNEL_SETTINGS = '/etc/sysctl.d/60-mqbroker.conf'
 HEADER = '# Written by Ansible'
 TOKEN = 'controllerClusterToken'
 
@@ -14,6 +16,10 @@ TOKEN = 'controllerClusterToken'
 LISTS = {'controller': 'controllers', 'namesrv': 'nameservers', 'broker': 'brokers'}
 SECOND_BROKER = 'broker2'
 STORE_KEYS = {'controller': ['controllerStorePath'], 'namesrv': [], 'broker': ['storePathRootDir', 'storePathCommitLog']}
+# The keys of a broker that name a place for its data. It deletes expired files in the read-only directories too.
+DATA_KEYS = {'storePathRootDir': 'directories', 'storePathCommitLog': 'directories', 'readOnlyCommitLogStorePaths': 'directories',
+             'storePathEpochFile': 'file', 'storePathBrokerIdentity': 'file'}
+REPLICATION_TLS = 'replicationTls'
 
 
 class Machine:
@@ -80,6 +86,16 @@ class Service:
         self.host = self.settings.get('brokerIP1', machine.address)
         self.port = self.ports(self.settings)[0]
         self.endpoint = f'{self.host}:{self.port}'
+
+    def directories(self) -> 'list[str]':
+        """Lists its directory, and those outside it to which its settings send data."""
+        wanted = {self.directory}
+        for key, value in self.settings.items():
+            if self.kind == 'broker' and key in DATA_KEYS:
+                paths = [os.path.normpath(path.strip()) for path in str(value).split(',') if path.strip()]
+                wanted.update(map(os.path.dirname, paths) if DATA_KEYS[key] == 'file' else paths)
+        return sorted(path for path in wanted
+                      if path == self.directory or not any(path.startswith(other.rstrip('/') + '/') for other in wanted))
 
     def ports(self, settings):
         """Lists the ports that these settings open, the clients' first."""

@@ -11,7 +11,7 @@ import tempfile
 from pathlib import Path
 from shlex import quote
 
-from .inventory import ETC, HEADER, RELEASES, TOKEN, UNITS
+from .inventory import ETC, HEADER, KERNEL_SETTINGS, RELEASES, REPLICATION_TLS, TOKEN, UNITS
 from .process import STARTED_WITH
 from .system import Failure, digest, encode, format_settings, format_value, parse_settings, read, run, unpack, write
 
@@ -107,7 +107,7 @@ class Renderer:
         java = f'export JAVA_HOME={quote(self.java_home)}\n' if self.java_home else ''
         self._add('', '/usr/local/bin/mqctl', f'#!/bin/sh\n{HEADER}.\n{java}exec /opt/mqcontroller/bin/mqctl "$@"\n', 0o755)
         if 'broker' in machine.services:
-            self._add('', '/etc/sysctl.d/60-mqbroker.conf', f"{HEADER}, for RocketMQ's broker.\n{format_settings(machine.kernel_settings)}")
+            self._add('', KERNEL_SETTINGS, f"{HEADER}, for RocketMQ's broker.\n{format_settings(machine.kernel_settings)}")
         for service in machine.services.values():
             self._add_service(service)
 
@@ -139,8 +139,9 @@ class Renderer:
         self._add_override(service, unit)
 
     def _add_override(self, service, unit):
-        text = (f'{HEADER}.\n[Unit]\nRequiresMountsFor={service.directory}\n\n[Service]\nStateDirectory=\n'
-                f'ReadWritePaths={service.directory}\n{self._environment(service)}')
+        directories = ' '.join(service.directories())
+        text = (f'{HEADER}.\n[Unit]\nRequiresMountsFor={directories}\n\n[Service]\nStateDirectory=\n'
+                f'ReadWritePaths={directories}\n{self._environment(service)}')
         command = f'{self.releases["mqcontroller"]}/bin/{service.program} -c {service.conf}'
         # systemd runs the unit that it has loaded, which may be older than the files.
         loaded = digest(unit + text + command)[:12]
@@ -182,6 +183,8 @@ class Renderer:
             settings['minInSyncReplicas'] = 1
         settings.update(service.settings)
         generated = self._generated(service, 'broker.conf')
+        if REPLICATION_TLS in service.settings:
+            generated = re.sub(f'(?m)^{REPLICATION_TLS}=.*\n', '', generated)
         for key, value in parse_settings(generated).items():
             settings.pop(key, None)
             if key in service.settings and format_value(service.settings[key]) != value:

@@ -45,7 +45,7 @@ class RequiredTlsIT {
                     "TLS: required by the brokers' client ports at ",
                     "TLS: the brokers' client ports at " + lax + " accept plaintext",
                     "TLS: required by the name servers",
-                    "TLS: replication is not encrypted");
+                    "is encrypted, which every broker enforces");
             assertFalse(withoutClients.contains(" clients: "), withoutClients);
 
             DriverLauncher driver =

@@ -15,16 +15,19 @@ import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.delivery.Check;
 import io.mqcontroller.it.fault.Report;
-import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.load.Workload;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Product;
+import io.mqcontroller.it.reference.ReplicationCapture;
 import io.mqcontroller.it.scenario.fixtures.AgentFailover;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -46,47 +49,88 @@ class SecuredUpgradeIT {
         return aged.without(Trait.EXPIRED_FIRST_FILE);
     }
 
-    /** Each build hands over to the other twice: with a third replica of the successor's build, and with one of its own. */
+    /**
+     * Takes a group from plaintext to enforced TLS and back, by rolling restarts. On the way each build hands over to the other.
+     */
     @Test
     @Tag("exclusive")
-    void aGroupOfBothBuildsSwitchesOverInBothDirections() {
+    void aGroupGetsToEncryptedReplicationAndBack() throws IOException {
         TestCluster.Builder builder = ReferenceCluster.recommended()
                 .controllers(1)
                 .longTimeouts()
+                .brokerKey("replicationTls", "permissive")
+                .brokerKey("relaySendsAtStopMillis", AgentFailover.RELAY_AT_STOP_MS)
                 .stores(SecuredUpgradeIT::forPreviousRelease);
+        List<String> options = new ArrayList<>(ShortTimers.CLIENTS);
+        options.addAll(ReferenceApplication.RECOMMENDED_SETTINGS);
         try (ReferenceCluster mixed = ReferenceCluster.startSecured(builder, secured -> {
-                    secured.servers().brokers().get(0).use(PREVIOUS);
+                    secured.servers().brokers().forEach(broker -> broker.use(PREVIOUS));
                     secured.servers().heal();
                 });
-                ReferenceApplication application = mixed.startApplication("shop", ShortTimers.CLIENTS)) {
+                ReplicationCapture capture = new ReplicationCapture(mixed.servers(), "plaintext");
+                ReferenceApplication application = mixed.startApplication("shop", options)) {
             cluster = mixed.servers();
-            Broker old = cluster.brokers().get(0);
-            Broker current = cluster.brokers().get(1);
-            Broker third = cluster.brokers().get(2);
             application.awaitBalanced();
-            if (cluster.master() != old) {
-                switchOver(mixed, old, application);
-            }
-            switchOver(mixed, current, application);
-            switchOver(mixed, old, application);
+            long beganMs = System.currentTimeMillis();
+            assertTrue(update(mixed, "enforcing", 4).contains("does not encrypt replication"));
+            assertTrue(capture.finish().bodies() > 0);
 
-            third.close();
-            mixed.awaitContinuesWithout(third);
-            third.use(PREVIOUS);
-            third.start();
-            switchOver(mixed, current, application);
-            switchOver(mixed, old, application);
+            roll(mixed, application, Product.underTest(), "permissive");
+            update(mixed, "enforcing", 0);
+            roll(mixed, application, Product.underTest(), "enforcing");
+            assertTrue(mixed.mqctl("group", "describe", cluster.groupName()).contains("every replica enforces"));
+            assertTrue(update(mixed, "off", 4).contains("enforces TLS"));
+            roll(mixed, application, Product.underTest(), "permissive");
+            roll(mixed, application, PREVIOUS, "permissive");
 
-            // The older agent does not promise that every send succeeds, and a retry can repeat a message.
+            // A retry can repeat a message.
             assertEquals(
                     List.of(),
                     application.finish().violations().stream()
-                            .filter(found -> found.check() != Check.FAILED_SEND && found.check() != Check.REPEATED)
+                            .filter(found -> found.check() != Check.REPEATED)
+                            .filter(found -> found.check() != Check.FAILED_SEND || found.atMs() >= beganMs)
                             .toList());
             application.awaitEachKind();
-            Report.line("switchovers between two builds: "
-                    + Send.failed(application.sends()).size() + " of "
-                    + application.sends().size() + " sends failed");
+            Report.line(
+                    "to encrypted replication and back: " + application.sends().size() + " sends");
+        }
+    }
+
+    private String update(ReferenceCluster mixed, String mode, int exitCode) throws IOException {
+        Path controller = Files.writeString(
+                cluster.folder().resolve("c.conf"),
+                Files.readAllLines(cluster.folder().resolve("secured/controller-n0/controller.conf")).stream()
+                        .filter(line -> line.startsWith("controllerDLeger"))
+                        .collect(Collectors.joining("\n")));
+        Path broker = Files.writeString(
+                cluster.folder().resolve("b.conf"), "brokerName=" + cluster.groupName() + "\nreplicationTls=" + mode);
+        return mixed.mqctl(
+                        exitCode,
+                        "security",
+                        "update",
+                        "-c",
+                        controller.toString(),
+                        "--broker",
+                        broker.toString(),
+                        "--out",
+                        cluster.folder().resolve("secured").toString())
+                .toString();
+    }
+
+    private void roll(ReferenceCluster mixed, ReferenceApplication application, Product release, String mode) {
+        Broker master = cluster.master();
+        List<Broker> order = new ArrayList<>(mixed.slaves());
+        order.add(master);
+        for (Broker broker : order) {
+            if (broker == master) {
+                switchOver(mixed, order.get(0), application);
+            }
+            broker.process().terminate(60);
+            mixed.awaitContinuesWithout(broker);
+            broker.use(release);
+            broker.configure("replicationTls", mode);
+            broker.start();
+            cluster.awaitAllInSync();
         }
     }
 

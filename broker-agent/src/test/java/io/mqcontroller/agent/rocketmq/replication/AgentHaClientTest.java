@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.rocketmq.authentication.ReplicaAuthenticator;
 import io.mqcontroller.agent.rocketmq.compat.StoreWithoutFiles;
+import io.mqcontroller.agent.rocketmq.link.ReplicationTls;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.util.concurrent.CountDownLatch;
@@ -74,7 +75,8 @@ class AgentHaClientTest {
                     null,
                     () -> true,
                     null,
-                    ReplicaAuthenticator.open().asSlave());
+                    ReplicaAuthenticator.open().asSlave(),
+                    () -> ReplicationTls.off(""));
             this.attempts = attempts;
         }
 

@@ -42,7 +42,7 @@
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
-                <echo level="info">A build runs one suite of tests. .ci/run and .ci/nightly run the others; see docs/testing.md.</echo>
+                <echo level="info">A build runs one suite of tests. .ci/run and .ci/nightly run the others; see docs/design/testing.md.</echo>
               </target>
             </configuration>
           </execution>

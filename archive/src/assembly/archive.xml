@@ -62,9 +62,9 @@
       <outputDirectory>docs</outputDirectory>
       <!-- Pages for those who change the sources, and link to them. -->
       <excludes>
-        <exclude>architecture.md</exclude>
-        <exclude>invariants.md</exclude>
-        <exclude>testing.md</exclude>
+        <exclude>design/architecture.md</exclude>
+        <exclude>design/invariants.md</exclude>
+        <exclude>design/testing.md</exclude>
         <!-- Only the README of the sources shows these. -->
         <exclude>images/**</exclude>
       </excludes>

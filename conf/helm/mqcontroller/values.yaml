@@ -1,11 +1,11 @@
 # All values with their defaults. values.schema.json rejects unknown values.
 
 # The number of controllers. Three tolerate one failure, and five tolerate two. After the first installation, a change also needs
-# mqctl commands: see docs/containers.md.
+# mqctl commands: see docs/kubernetes.md.
 replicas: 3
 
 # Controller ids by pod number, such as {"1": n1b}. The defaults are n0, n1 and so on. A controller that has lost its volume
-# needs a new id: see docs/containers.md.
+# needs a new id: see docs/kubernetes.md.
 ids: {}
 
 image:

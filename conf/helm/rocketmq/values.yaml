@@ -1,4 +1,4 @@
-# All values with their defaults. values.schema.json rejects unknown values. docs/containers.md has the procedures.
+# All values with their defaults. values.schema.json rejects unknown values. docs/kubernetes.md has the procedures.
 
 # These also apply to the controllers.
 global:

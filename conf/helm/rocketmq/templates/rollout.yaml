@@ -18,7 +18,7 @@
 {{- $name := printf "%s-rollout" .Release.Name }}
 {{- $installed := lookup "rbac.authorization.k8s.io/v1" "Role" .Release.Namespace $name }}
 {{- if ne $secured (dig "metadata" "labels" "mqcontroller/secured" $secured $installed) }}
-{{- fail "global.rocketmq.secured differs from the installed release; pass the same values again, or see docs/containers.md" }}
+{{- fail "global.rocketmq.secured differs from the installed release; pass the same values again, or see docs/kubernetes.md" }}
 {{- end }}
 
 {{- with dict "root" $ "name" $name "component" "rollout" "usesApi" true "values" .Values.nameServer }}

@@ -58,7 +58,7 @@ mqcontroller_wait_minutes: 10
 mqcontroller_group_add_options: []
 # Further options of "mqctl roll", such as [--no-balance, --settle=1m].
 mqcontroller_roll_options: []
-# A snapshot from which the controllers are restored, absolute or relative to the inventory. Give it with -e; see docs/maintenance.md.
+# A snapshot from which the controllers are restored, absolute or relative to the inventory. Give it with -e; see docs/operations.md.
 mqcontroller_restore: ""
 
 # These variables describe one machine, and have no default here:

@@ -96,7 +96,7 @@ def machine_problems(inventory, state):
     for machine in inventory.machines:
         if machine.found.get('unreachable'):
             yield (f'{machine.name} is unreachable ({machine.found["msg"].strip()}). Start it. If it is lost, put its replacement in its'
-                   ' place in the inventory: see "Replace a lost machine" in docs/maintenance.md.')
+                   ' place in the inventory: see "Replace a lost machine" in docs/operations.md.')
         elif machine.found.get('failed'):
             yield f'{machine.name} cannot be inspected ({machine.found["msg"].strip()}). Check its variables, its Python and sudo.'
         yield from (f'{machine.name}: {problem}' for problem in machine.found.get('problems', []))
@@ -125,7 +125,7 @@ def controller_problems(inventory, state):
         return
     if inventory.installed_tokens() - {inventory.token()}:
         yield (f'The controllers\' stores need the {TOKEN} {sorted(inventory.installed_tokens())}, but would get "{inventory.token()}".'
-               ' Correct mqcontroller_controller_settings, or finish "Restore the controllers" in docs/maintenance.md.')
+               ' Correct mqcontroller_controller_settings, or finish "Restore the controllers" in docs/operations.md.')
     peers = ';'.join(service.installed.get('controllerDLegerPeers', '') for service in inventory.controllers
                      if service.found.get('has_store'))
     for service in inventory.controllers:

@@ -95,7 +95,7 @@ def path_problems(machine):
 def conflicts(service, installed, process):
     if process.unit_file and not is_ours(service):
         yield (f'The playbook did not install {process.unit_file}, and adopts no service. Remove that unit, or choose another machine.'
-               ' docs/upgrade.md describes the migration of a cluster.')
+               ' docs/migration.md describes the migration of a cluster.')
     own = process.ports() | set(service.ports(installed)) if is_ours(service) else set()
     for port in sorted(set(service.ports(service.settings)) & set(listeners().values()) - own):
         yield f'{service.unit} needs port {port}, which is in use. Stop the program that "ss -ltnp sport = :{port}" shows.'

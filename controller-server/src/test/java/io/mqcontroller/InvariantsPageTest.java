@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A guarantee in {@code docs/invariants.md} must not outlive its test. */
+/** A guarantee in {@code docs/design/invariants.md} must not outlive its test. */
 class InvariantsPageTest {
     private static final Pattern NAMED_TEST = Pattern.compile("`(\\w+(?:Test|IT))(?:#(\\w+))?`");
 
@@ -29,7 +29,7 @@ class InvariantsPageTest {
             }
         }
         List<MatchResult> named = NAMED_TEST
-                .matcher(Files.readString(Path.of("../docs/invariants.md")))
+                .matcher(Files.readString(Path.of("../docs/design/invariants.md")))
                 .results()
                 .toList();
         List<String> missing = new ArrayList<>();

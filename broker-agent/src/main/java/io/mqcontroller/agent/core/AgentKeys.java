@@ -83,7 +83,7 @@ public final class AgentKeys {
             ProducerTimeouts.TYPE,
             "",
             LOCAL,
-            "How long producers wait for a send, which sets its [deadline](replication.md#deadlines). Default: 3000, or a longer `slaveTimeout`.");
+            "How long producers wait for a send, which sets its [deadline](design/replication.md#deadlines). Default: 3000, or a longer `slaveTimeout`.");
 
     public static final Setting<ReplicationTlsMode> REPLICATION_TLS = OWN.add(
             "replicationTls",
@@ -118,7 +118,7 @@ public final class AgentKeys {
             ValueType.text("the name of a Kubernetes Service", "[a-z0-9][a-z0-9-]{0,62}"),
             "",
             SAME_ON_ALL,
-            "[The master's Service](containers.md#the-masters-service) and its EndpointSlice, in the Pod's namespace.");
+            "[The master's Service](kubernetes.md#the-masters-service) and its EndpointSlice, in the Pod's namespace.");
 
     public static final Setting<String> MASTER_SERVICE_ADDRESS = OWN.add(
             "masterServiceAddress",
@@ -153,7 +153,7 @@ public final class AgentKeys {
             ValueType.number(0, 600_000, "ms"),
             "400",
             LOCAL,
-            "With [all-ack](concepts.md#all-ack), how long a slave may lag behind the other slaves before it is [evicted](replication.md#stragglers). 0 disables that.");
+            "With [all-ack](concepts.md#all-ack), how long a slave may lag behind the other slaves before it is [evicted](design/replication.md#stragglers). 0 disables that.");
 
     public static final Setting<Long> HEARTBEAT_INTERVAL_MS = ROCKETMQ.add(
             "brokerHeartbeatInterval",

@@ -45,7 +45,7 @@ enum Counter {
     ACKNOWLEDGED_WITHOUT_AGENT,
     /** Of brokers without an agent: from then on their logs may differ from their group's. */
     EPOCHS_MISTAKEN,
-    /** A log that has no epoch in common with its master's, which takes an operator; see docs/rocketmq-behaviour.md. */
+    /** A log that has no epoch in common with its master's, which takes an operator; see docs/design/rocketmq-behaviour.md. */
     WIPED;
 
     /** Whether a hundred runs may pass without it. */

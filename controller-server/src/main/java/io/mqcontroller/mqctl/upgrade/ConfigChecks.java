@@ -119,7 +119,7 @@ final class ConfigChecks {
                     Finding.stop(
                             file.name(),
                             "RocketMQ 5.3.3 and later ignore aclEnable, and would serve any client",
-                            "move to ACL 2.0 as docs/upgrade.md describes; for RocketMQ 5.3.2 or earlier, add --accept-settings acl"));
+                            "move to ACL 2.0 as docs/migration.md describes; for RocketMQ 5.3.2 or earlier, add --accept-settings acl"));
         }
         ClientSettings next = ClientSettings.ofFile(file.withAgent()::getProperty);
         for (BrokerFacts broker : brokers) {

@@ -27,7 +27,7 @@ public final class DocPages {
     private static final String CHINESE = "zh-CN";
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9-]{1,64}");
     private static final String FOLDER = "/manual/";
-    private static final Pattern PAGE = Pattern.compile(FOLDER + "(runbooks/)?([A-Za-z0-9-]+)\\.md(#.*)?");
+    private static final Pattern PAGE = Pattern.compile(FOLDER + "(?:(runbooks/)|design/)?([A-Za-z0-9-]+)\\.md(#.*)?");
     private static final Pattern OTHER_SITE = Pattern.compile("https?://.*");
 
     /** Nothing but its own style. */
@@ -81,7 +81,9 @@ public final class DocPages {
         }
         String below = folder.equals(RUNBOOKS) ? "runbooks/" : "";
         String chinese = CHINESE + "/" + below + name + ".md";
-        String english = below + name + ".md";
+        // A page keeps its address wherever the manual files it.
+        String design = "design/" + name + ".md";
+        String english = below.isEmpty() && exists(design) ? design : below + name + ".md";
         boolean translated = wantsChinese(request) && exists(chinese);
         return translated || exists(english) ? html(translated ? chinese : english) : missing();
     }

@@ -48,7 +48,7 @@ class DocPagesTest {
         }
         for (Path file : pages) {
             String name = file.getFileName().toString().replace(".md", "");
-            String folder = file.getParent().equals(DOCS) ? DocPages.DOCS : DocPages.RUNBOOKS;
+            String folder = file.getParent().endsWith("runbooks") ? DocPages.RUNBOOKS : DocPages.DOCS;
             Answer page = get(folder + name);
             assertEquals(200, page.status(), file.toString());
             String withoutCode = text(page).replaceAll("(?s)<code>.*?</code>", "");
@@ -73,7 +73,8 @@ class DocPagesTest {
         assertEquals("/docs/security#tls", DocPages.addressOf("../security.md#tls", "runbooks/X.md"));
         assertEquals("/runbooks/Y", DocPages.addressOf("Y.md", "zh-CN/runbooks/X.md"));
         assertEquals("/docs/mqctl", DocPages.addressOf("../../mqctl.md", "zh-CN/runbooks/X.md"));
-        assertEquals("", DocPages.addressOf("../spec/README.md", "architecture.md"));
+        assertEquals("", DocPages.addressOf("../../spec/README.md", "design/architecture.md"));
+        assertEquals("/docs/elections", DocPages.addressOf("design/elections.md", "concepts.md"));
     }
 
     @Test

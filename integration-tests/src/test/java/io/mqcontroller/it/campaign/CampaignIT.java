@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Whole clusters under faults that a seed draws. All options stand in docs/testing.md. */
+/** Whole clusters under faults that a seed draws. All options stand in docs/design/testing.md. */
 @Tag("network")
 class CampaignIT {
     /** The default draws neither clocks nor delays, for which programs would have to be installed. */

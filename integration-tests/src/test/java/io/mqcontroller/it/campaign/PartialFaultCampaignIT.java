@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs the reference application through partial faults that a seed draws. All options are in docs/testing.md. */
+/** Runs the reference application through partial faults that a seed draws. All options are in docs/design/testing.md. */
 @NullMarked
 @Tag("network")
 @Tag("exclusive")

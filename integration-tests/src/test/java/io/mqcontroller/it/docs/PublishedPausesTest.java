@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Checks that the READMEs quote the measurements in {@code docs/failover.md}: an event's median for RocketMQ, then for the agent. */
+/** Checks that the READMEs quote the measurements in {@code docs/performance.md}: an event's median for RocketMQ, then for the agent. */
 class PublishedPausesTest {
     private static final Pattern DECIMAL = Pattern.compile("\\d+\\.\\d+");
 
@@ -31,7 +31,7 @@ class PublishedPausesTest {
                     """)
     void aRowOfTheReadmeHasTheMeasuredFigures(String event, String column, String english, String chinese)
             throws IOException {
-        List<String> table = lines("docs/failover.md").stream()
+        List<String> table = lines("docs/performance.md").stream()
                 .dropWhile(line -> !line.startsWith("| event | system |"))
                 .takeWhile(line -> line.startsWith("|"))
                 .toList();

@@ -29,12 +29,12 @@ class TranslatedPagesTest {
             "applications.md",
             "brokers.md",
             "concepts.md",
-            "failover.md",
+            "performance.md",
             "guarantees.md",
             "install.md",
-            "maintenance.md",
+            "operations.md",
             "security.md",
-            "upgrade.md");
+            "migration.md");
 
     @Test
     void eachOfThesePagesExistsInBothLanguages() throws IOException {

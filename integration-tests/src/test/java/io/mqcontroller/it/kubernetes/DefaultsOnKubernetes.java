@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** Runs the scenarios with the chart's defaults, and then the procedures of docs/containers.md. */
+/** Runs the scenarios with the chart's defaults, and then the procedures of docs/kubernetes.md. */
 class DefaultsOnKubernetes extends ClusterScenarios {
     DefaultsOnKubernetes() {
         super("defaults");

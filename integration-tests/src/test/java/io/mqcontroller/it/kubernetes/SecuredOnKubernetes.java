@@ -59,7 +59,7 @@ class SecuredOnKubernetes extends ClusterScenarios {
     }
 
     private static String certificateStep(int index) {
-        return ManualPage.read("containers.md").commands("tls-and-authentication").stream()
+        return ManualPage.read("kubernetes.md").commands("tls-and-authentication").stream()
                 .filter(command -> command.contains("openssl"))
                 .toList()
                 .get(index)
@@ -186,7 +186,7 @@ class SecuredOnKubernetes extends ClusterScenarios {
     @Order(18)
     void volumesAreEnlargedWithoutARestart() {
         List<Pod> before = release.pods();
-        ManualPage.read("containers.md").commands("enlarge-a-volume").forEach(shell::run);
+        ManualPage.read("kubernetes.md").commands("enlarge-a-volume").forEach(shell::run);
         shell.run(UPGRADE + "--set broker.persistence.size=100Gi");
         assertEquals(before, release.pods());
     }

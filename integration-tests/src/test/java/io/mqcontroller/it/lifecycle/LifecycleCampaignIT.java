@@ -5,7 +5,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs the lifecycle campaign on real processes; docs/testing.md has its options. */
+/** Runs the lifecycle campaign on real processes; docs/design/testing.md has its options. */
 class LifecycleCampaignIT {
     static LongStream seeds() {
         long first = Long.getLong("lifecycle.seed", 1);

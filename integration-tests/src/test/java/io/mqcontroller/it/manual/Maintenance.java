@@ -10,7 +10,7 @@ import io.mqcontroller.it.manual.Manual.Procedure;
 import io.mqcontroller.it.process.Checkout;
 import java.util.List;
 
-/** Follows the procedures of docs/maintenance.md for backups and replicas. */
+/** Follows the procedures of docs/operations.md for backups and replicas. */
 final class Maintenance {
     private static final String SPARE = "10.0.0.7";
     private static final String BACKUP = "$SITE/group-backup";
@@ -29,7 +29,7 @@ final class Maintenance {
     }
 
     void backUpControllers() {
-        Procedure steps = manual.open("maintenance.md#back-up-the-controllers").with("FILE", "now.snapshot");
+        Procedure steps = manual.open("operations.md#back-up-the-controllers").with("FILE", "now.snapshot");
         steps.next("mqcontroller-backup").on(CONTROLLERS.get(0)).run();
         steps.next("save").run();
         steps.with("FILE", "/var/lib/mqcontroller-backup/*.snapshot")
@@ -43,7 +43,7 @@ final class Maintenance {
         List<String> lost = CONTROLLERS.subList(1, 3);
         lost.forEach(machine -> site.run(
                 machine, "systemctl stop mqcontroller; rm -r /var/lib/mqcontroller /etc/mqcontroller/controller*"));
-        Procedure steps = manual.open("maintenance.md#restore-the-controllers")
+        Procedure steps = manual.open("operations.md#restore-the-controllers")
                 .with("FILE", "$SITE/survivor.snapshot")
                 .with("TOKEN", "restored");
         steps.next("stop").on(survivor).run();
@@ -57,7 +57,7 @@ final class Maintenance {
 
     void backUpGroup() {
         String slave = replicas.slave();
-        Procedure steps = manual.open("maintenance.md#back-up-a-group")
+        Procedure steps = manual.open("operations.md#back-up-a-group")
                 .with("ID", replicas.id(slave))
                 .with("BACKUP", BACKUP);
         steps.next("describe").until(Replicas.THREE_IN_SYNC);
@@ -70,7 +70,7 @@ final class Maintenance {
     }
 
     void restoreGroup() {
-        Procedure steps = manual.open("maintenance.md#restore-a-group")
+        Procedure steps = manual.open("operations.md#restore-a-group")
                 .with("BACKUP", BACKUP)
                 .with("CONSUMER_GROUP", Application.NAME + "-push");
         steps.next("stop").runOn(replicas.masterLast());
@@ -86,7 +86,7 @@ final class Maintenance {
 
     /** Adds a fourth replica, removes the first, and lets a new replica on its machine replace the fourth. */
     void exchangeReplicas() {
-        Procedure steps = manual.open("maintenance.md#add-a-replica");
+        Procedure steps = manual.open("operations.md#add-a-replica");
         installation.installSoftware(SPARE, Checkout.root());
         installation.startBrokers(GROUP, List.of(SPARE), SPARE);
         steps.next("group check").run();
@@ -105,7 +105,7 @@ final class Maintenance {
     }
 
     private void removeReplica(String machine) {
-        Procedure steps = manual.open("maintenance.md#remove-a-replica").with("ID", replicas.id(machine));
+        Procedure steps = manual.open("operations.md#remove-a-replica").with("ID", replicas.id(machine));
         steps.next("drain").run();
         steps.next("disable").on(machine).run();
         steps.next("clean").until("removed");
@@ -116,7 +116,7 @@ final class Maintenance {
     void rebuildSlave() {
         String slave = replicas.slave();
         String id = replicas.id(slave);
-        Procedure steps = manual.open("maintenance.md#rebuild-a-slave").with("ID", id);
+        Procedure steps = manual.open("operations.md#rebuild-a-slave").with("ID", id);
         steps.next("--dry-run").run();
         steps.next("--yes").run();
         site.run(slave, SET_ASIDE, "^1$");

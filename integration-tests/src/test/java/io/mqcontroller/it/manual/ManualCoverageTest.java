@@ -25,16 +25,16 @@ class ManualCoverageTest {
         playbook.removeOperator();
         playbook.restore();
         // A recovery from an operator's error. MessageLossIT runs both commands.
-        Procedure emptyMaster = manual.open("upgrade.md#if-the-commit-logs-are-not-aligned");
+        Procedure emptyMaster = manual.open("migration.md#if-the-commit-logs-are-not-aligned");
         emptyMaster.exempt("--unclean");
         emptyMaster.exempt("resend");
 
         // AclMigrationIT follows this procedure with brokers of 4.9.7.
-        Procedure acl = manual.open("upgrade.md#from-acl-10");
+        Procedure acl = manual.open("migration.md#from-acl-10");
         List.of("plain_acl.yml", "migrateAuthFromV1Enabled", "upgrade check", "listUser")
                 .forEach(acl::exempt);
 
-        for (String page : List.of("install.md", "maintenance.md", "upgrade.md")) {
+        for (String page : List.of("install.md", "operations.md", "migration.md")) {
             assertEquals(List.of(), manual.uncovered(page));
         }
     }

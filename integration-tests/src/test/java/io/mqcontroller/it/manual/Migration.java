@@ -7,7 +7,7 @@ import static io.mqcontroller.it.manual.Site.WORKSTATION;
 import io.mqcontroller.it.manual.Manual.Procedure;
 import java.util.List;
 
-/** Follows docs/upgrade.md. Each rollback leaves the cluster from which the matching migration starts. */
+/** Follows docs/migration.md. Each rollback leaves the cluster from which the matching migration starts. */
 final class Migration {
     private static final String MISREAD = "RocketMQ's own broker";
 
@@ -25,7 +25,7 @@ final class Migration {
 
     void removeAgent() {
         for (String machine : replicas.masterLast()) {
-            Procedure steps = manual.open("upgrade.md#remove-the-agent").with("HOST", machine);
+            Procedure steps = manual.open("migration.md#remove-the-agent").with("HOST", machine);
             Command check = steps.next("--check").on(machine);
             if (machine.equals(BROKERS.get(0))) {
                 replicas.set(machine, "flushDiskType=sync_flush", "allAckInSyncStateSet=true # all-ack");
@@ -49,7 +49,7 @@ final class Migration {
 
     void addAgent() {
         for (String machine : replicas.masterLast()) {
-            Procedure steps = manual.open("upgrade.md#add-the-agent");
+            Procedure steps = manual.open("migration.md#add-the-agent");
             replicas.set(machine, "minInSyncReplicas=2");
             steps.next("--check").on(machine).run();
             steps.next("stop").on(machine).run();
@@ -61,7 +61,7 @@ final class Migration {
     void backToRocketMqsControllers(List<String> masterLast) {
         stopGroup(masterLast);
         resetIdentities();
-        Procedure steps = manual.open("upgrade.md#back-to-rocketmqs-controllers");
+        Procedure steps = manual.open("migration.md#back-to-rocketmqs-controllers");
         steps.next("disable").runOn(CONTROLLERS);
         CONTROLLERS.forEach(this::startRocketMqsController);
         CONTROLLERS.forEach(machine -> site.await(machine, "journalctl -u rocketmq-controller", "boot success"));
@@ -89,7 +89,7 @@ final class Migration {
     }
 
     void fromRocketMqsControllers(List<String> slaves) {
-        Procedure steps = manual.open("upgrade.md#from-rocketmqs-controllers")
+        Procedure steps = manual.open("migration.md#from-rocketmqs-controllers")
                 .with("FILE", "/etc/mqcontroller/rocketmq-controller.conf");
         CONTROLLERS.forEach(machine -> site.run(machine, "rm -r /var/lib/mqcontroller"));
         installation.prepareControllers(CONTROLLERS);
@@ -118,7 +118,7 @@ final class Migration {
                 "totalReplicas=2",
                 "inSyncReplicas=2");
         List.of(master, slave).forEach(installation::useRocketMqsLauncher);
-        Procedure steps = manual.open("upgrade.md#back-to-a-master-and-its-slave");
+        Procedure steps = manual.open("migration.md#back-to-a-master-and-its-slave");
         steps.next("start").runOn(List.of(master, slave));
         site.await(slave, "ss -Htn dport = 10912", "ESTAB");
         steps.next("clusterList").until("(?s) 0 +" + master + ".* 1 +" + slave);
@@ -127,7 +127,7 @@ final class Migration {
 
     void fromMasterAndSlave(String master, String slave) {
         stopGroup(List.of(slave, master));
-        Procedure steps = manual.open("upgrade.md#from-a-master-and-its-slave");
+        Procedure steps = manual.open("migration.md#from-a-master-and-its-slave");
         Command check = steps.next("upgrade check");
         for (String machine : List.of(master, slave)) {
             site.run(machine, "cp " + Replicas.CONF + " old.conf");
@@ -143,7 +143,8 @@ final class Migration {
     }
 
     private void stopGroup(List<String> masterLast) {
-        Procedure steps = manual.open("upgrade.md#stop-a-group").with("MASTER", masterLast.get(masterLast.size() - 1));
+        Procedure steps =
+                manual.open("migration.md#stop-a-group").with("MASTER", masterLast.get(masterLast.size() - 1));
         steps.next("brokerPermission").until("success");
         String offset = steps.with("HOST", "$host").next("brokerStatus").text();
         site.await(
@@ -156,10 +157,13 @@ final class Migration {
     }
 
     private void resetIdentities() {
-        manual.open("upgrade.md#reset-the-identities").next("mv").runOn(BROKERS);
+        manual.open("migration.md#reset-the-identities").next("mv").runOn(BROKERS);
     }
 
     private void startWithAgent(String machine) {
-        manual.open("upgrade.md#start-with-the-agent").next("start").on(machine).run();
+        manual.open("migration.md#start-with-the-agent")
+                .next("start")
+                .on(machine)
+                .run();
     }
 }

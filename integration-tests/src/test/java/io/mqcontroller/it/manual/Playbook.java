@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
-/** Follows the playbook's procedures in docs/install.md and docs/maintenance.md, with the sample inventory. */
+/** Follows the playbook's procedures in docs/install.md and docs/operations.md, with the sample inventory. */
 @NullMarked
 final class Playbook {
 
@@ -76,7 +76,7 @@ final class Playbook {
     }
 
     void upgrade() {
-        manual.open("maintenance.md#upgrade-with-the-playbook")
+        manual.open("operations.md#upgrade-with-the-playbook")
                 .with("ARCHIVE", "'" + Checkout.root() + "'/archive/target/mqcontroller-*.tar.gz")
                 .next("tar")
                 .run();
@@ -85,7 +85,7 @@ final class Playbook {
     }
 
     void replaceThirdMachine(String spare) {
-        manual.open("maintenance.md#replace-a-lost-machine");
+        manual.open("operations.md#replace-a-lost-machine");
         site.run(
                 WORKSTATION,
                 "sed -i 's/10.0.0.3:/%s:/; s/id: n2/id: n3, mqcontroller_replaces: n2, mqcontroller_replaces_broker: 10.0.0.3/' inventory.yml"
@@ -97,7 +97,7 @@ final class Playbook {
     void removeOperator() {
         set("mqcontroller_operators", "[admin]");
         String password = site.run(WORKSTATION, "cut -s -d'\"' -f2 " + STATE + "/secured/operator-bob/tools.yml");
-        manual.open("maintenance.md#remove-an-operator-with-the-playbook")
+        manual.open("operations.md#remove-an-operator-with-the-playbook")
                 .with("STATE", STATE)
                 .with("OLD", password.strip())
                 .with("NEW", "anotherLongRandomText")
@@ -109,7 +109,7 @@ final class Playbook {
     void restore() {
         controllerKeys.put("controllerClusterToken", "restored");
         writeVariables();
-        manual.open("maintenance.md#restore-with-the-playbook")
+        manual.open("operations.md#restore-with-the-playbook")
                 .with("FILE", "saved.snapshot")
                 .next("mqcontroller_restore")
                 .shows("PLAY RECAP");

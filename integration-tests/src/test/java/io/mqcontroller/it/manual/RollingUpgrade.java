@@ -9,7 +9,7 @@ import io.mqcontroller.it.process.Checkout;
 import java.util.Comparator;
 import java.util.List;
 
-/** Follows "Upgrade" of docs/maintenance.md, to the archive of this checkout. */
+/** Follows "Upgrade" of docs/operations.md, to the archive of this checkout. */
 final class RollingUpgrade {
     private final Manual manual;
     private final Site site;
@@ -25,7 +25,7 @@ final class RollingUpgrade {
 
     private Command softwareReplacement(String machine) {
         new Installation(manual).provideArchive(machine, Checkout.root());
-        Procedure steps = manual.open("maintenance.md#replace-the-software");
+        Procedure steps = manual.open("operations.md#replace-the-software");
         Command replace = steps.next("tar").on(machine);
         // The machines have no package database.
         steps.exempt(".deb");
@@ -33,7 +33,7 @@ final class RollingUpgrade {
     }
 
     void upgradeControllers() {
-        Procedure steps = manual.open("maintenance.md#upgrade-the-controllers");
+        Procedure steps = manual.open("operations.md#upgrade-the-controllers");
         Command status = steps.next("status");
         Command transfer = steps.next("transfer");
         Command stop = steps.next("stop");
@@ -65,7 +65,7 @@ final class RollingUpgrade {
     void upgradeNameServers() {
         for (String machine : CONTROLLERS) {
             Procedure steps =
-                    manual.open("maintenance.md#upgrade-the-name-servers").with("HOST", machine);
+                    manual.open("operations.md#upgrade-the-name-servers").with("HOST", machine);
             steps.next("restart").on(machine).run();
             site.await(machine, "ss -Htn sport = 9876", "(?s)(10\\.0\\.0\\.[4-6]\\b.*){3}");
             steps.next("clusterList").until("(?s)(:10911.*){3}");
@@ -74,7 +74,7 @@ final class RollingUpgrade {
 
     void upgradeBrokers() {
         for (String machine : BROKERS) {
-            Procedure steps = manual.open("maintenance.md#upgrade-the-brokers").with("HOST", machine);
+            Procedure steps = manual.open("operations.md#upgrade-the-brokers").with("HOST", machine);
             steps.next("health").until("^ok");
             steps.next("--troubled").run();
             site.run(machine, "cp -a /opt/rocketmq /opt/rocketmq.new");
@@ -92,6 +92,6 @@ final class RollingUpgrade {
     }
 
     void restartBrokers() {
-        manual.open("maintenance.md#restart-all-brokers").next("roll").run();
+        manual.open("operations.md#restart-all-brokers").next("roll").run();
     }
 }

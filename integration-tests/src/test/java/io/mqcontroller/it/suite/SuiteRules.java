@@ -48,7 +48,7 @@ final class SuiteRules {
         }
         for (String tag : test.tags()) {
             if (!(test.isUnitTest() ? UNIT_TAGS : PROCESS_TAGS).contains(tag)) {
-                problems.add("the tag \"" + tag + "\" has no effect on this kind of test; see docs/testing.md");
+                problems.add("the tag \"" + tag + "\" has no effect on this kind of test; see docs/design/testing.md");
             } else if (tag.equals("stores") && !test.path().startsWith(STORE_TESTS)) {
                 problems.add("StoreReplicationIT finds store tests only below " + STORE_TESTS);
             }

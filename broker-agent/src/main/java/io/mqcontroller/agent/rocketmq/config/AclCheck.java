@@ -18,7 +18,7 @@ final class AclCheck {
             return Optional.empty();
         }
         return Optional.of("aclEnable=true has no effect, because RocketMQ " + release
-                + " lacks ACL 1.0; move to ACL 2.0 as docs/upgrade.md describes, or use"
+                + " lacks ACL 1.0; move to ACL 2.0 as docs/migration.md describes, or use"
                 + " RocketMQ 5.3.2 or earlier. To run without these checks, remove aclEnable");
     }
 }

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** "Back up a group" and "Restore a group" of docs/maintenance.md, by the letter. */
+/** "Back up a group" and "Restore a group" of docs/operations.md, by the letter. */
 class BackupIT extends UpgradeScenario {
     @Test
     void aGroupThatIsLostWholeComesBackAsItWasAtTheBackup() throws IOException {

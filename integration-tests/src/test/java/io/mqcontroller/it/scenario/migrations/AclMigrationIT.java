@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
-/** Follows "From ACL 1.0" of docs/upgrade.md with a master and a slave of 4.9.7, while an anonymous client keeps trying. */
+/** Follows "From ACL 1.0" of docs/migration.md with a master and a slave of 4.9.7, while an anonymous client keeps trying. */
 @NullMarked
 class AclMigrationIT extends UpgradeScenario {
 
@@ -61,7 +61,7 @@ class AclMigrationIT extends UpgradeScenario {
 
     @Test
     void usersKeepTheirPermissionsAndAnAnonymousClientIsNeverServed() throws Exception {
-        List<String> steps = ManualPage.read("upgrade.md").commands("from-acl-10");
+        List<String> steps = ManualPage.read("migration.md").commands("from-acl-10");
         ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
         add(thread::shutdownNow);
         ScheduledFuture<?> probing =

@@ -13,7 +13,7 @@ import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** "From RocketMQ's controllers" of docs/upgrade.md and its rollback, by the letter: unmodified brokers go on meanwhile. */
+/** "From RocketMQ's controllers" of docs/migration.md and its rollback, by the letter: unmodified brokers go on meanwhile. */
 class ApacheControllersIT extends UpgradeScenario {
     @ParameterizedTest
     @EnumSource(names = {"APACHE_DLEDGER", "APACHE_JRAFT"})

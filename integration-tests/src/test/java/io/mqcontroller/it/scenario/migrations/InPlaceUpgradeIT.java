@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** "From a master and its slave" of docs/upgrade.md and its rollback, by the letter, under a producer and a consumer. */
+/** "From a master and its slave" of docs/migration.md and its rollback, by the letter, under a producer and a consumer. */
 class InPlaceUpgradeIT extends UpgradeScenario {
     private Traffic traffic;
 

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** "A whole cluster without downtime" of docs/upgrade.md, by the letter: two masters and two slaves of 4.3.2, under a producer and a consumer. */
+/** "A whole cluster without downtime" of docs/migration.md, by the letter: two masters and two slaves of 4.3.2, under a producer and a consumer. */
 class OldClusterUpgradeIT extends UpgradeScenario {
     private static final String OLD = "4.3.2";
     /** Up to this release the key had another name, which stays in the files. */

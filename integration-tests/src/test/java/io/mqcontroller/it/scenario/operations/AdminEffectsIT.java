@@ -70,7 +70,7 @@ class AdminEffectsIT {
         assertEquals("4", ours.afterRegistration().get("routes/it-orders/0/perm"), "wipeWritePerm holds");
         assertEquals("6", ours.afterSwitchover().get("routes/it-orders/0/perm"), "a new master undoes it");
 
-        List<String> page = Files.readAllLines(Checkout.root().resolve("docs/rocketmq-behaviour.md"));
+        List<String> page = Files.readAllLines(Checkout.root().resolve("docs/design/rocketmq-behaviour.md"));
         script.steps().forEach(step -> step.differences().forEach((key, value) -> {
             assertEquals(value, ours.afterSwitchover().get(key), key);
             assertNotEquals(value, unmodified.afterSwitchover().get(key), key);

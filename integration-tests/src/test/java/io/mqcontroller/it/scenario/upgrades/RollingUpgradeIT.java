@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** "Upgrade the brokers" of docs/maintenance.md, command by command: three groups on two machines, under an ordinary producer. */
+/** "Upgrade the brokers" of docs/operations.md, command by command: three groups on two machines, under an ordinary producer. */
 class RollingUpgradeIT {
     private static final List<String> GROUPS = List.of(TestCluster.GROUP, "broker-b", "broker-c");
     private static final List<String> MACHINES = List.of("127.0.0.1", "127.0.0.2");
@@ -110,7 +110,7 @@ class RollingUpgradeIT {
 
     /** @param holdMs of preferred masters; 0: none is preferred */
     private void start(long holdMs) throws IOException {
-        runbook = Files.readString(Checkout.root().resolve("docs/maintenance.md"));
+        runbook = Files.readString(Checkout.root().resolve("docs/operations.md"));
         cluster = TestCluster.of("rolling")
                 .longTimeouts()
                 .brokers(1)

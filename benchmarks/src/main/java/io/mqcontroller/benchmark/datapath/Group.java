@@ -25,6 +25,7 @@ final class Group implements AutoCloseable {
                     + " -XX:InitiatingHeapOccupancyPercent=30 -XX:+AlwaysPreTouch -XX:+PerfDisableSharedMem"
                     + " -XX:-UseDynamicNumberOfCompilerThreads -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
 
+    private final Row.Stage stage;
     private final Side side;
     private final Options options;
     private final TestCluster cluster;
@@ -35,6 +36,7 @@ final class Group implements AutoCloseable {
     private Broker master;
 
     Group(TestCluster servers, Row.Stage stage, Side side, Options options) {
+        this.stage = stage;
         this.side = side;
         this.options = options;
         String name = side + "-" + stage.name().toLowerCase(Locale.ROOT);
@@ -49,7 +51,7 @@ final class Group implements AutoCloseable {
                 // RocketMQ's defaults, which the tests lower.
                 .brokerKey("transactionMetricFlushInterval", "10000")
                 .brokerKey("mappedFileSizeCommitLog", Integer.toString(1 << 30));
-        if (stage == Row.Stage.SECURED) {
+        if (stage.hasTls()) {
             // The one broker is only the template for the certificate and the credentials.
             secured = Optional.of(ReferenceCluster.startSecured(
                     settings.controllers(1).brokers(1),
@@ -100,6 +102,13 @@ final class Group implements AutoCloseable {
         }
         broker.useJvmOptions(JVM_OPTIONS);
         secured.ifPresent(own -> own.secure(broker));
+        if (stage == Row.Stage.TLS) {
+            broker.configure("authenticationEnabled", "false");
+            broker.configure("authorizationEnabled", "false");
+        }
+        if (side == Side.PLAINTEXT) {
+            broker.configure("replicationTls", "off");
+        }
         options.jvmOptions.forEach(option -> broker.addJvmOption(option.replace("{name}", name)));
         broker.start();
         replicas.add(broker);

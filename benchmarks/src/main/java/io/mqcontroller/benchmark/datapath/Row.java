@@ -23,6 +23,8 @@ enum Row {
     SYNC_FLUSH_1(Stage.SYNC_FLUSH, Workload.BASE.oneInFlight()),
     RECOMMENDED(Stage.RECOMMENDED, Workload.BASE),
     RECOMMENDED_1(Stage.RECOMMENDED, Workload.BASE.oneInFlight()),
+    TLS(Stage.TLS, Workload.BASE),
+    ACL(Stage.SECURED, Workload.BASE),
     SECURED(Stage.SECURED, Workload.BASE.withConsumer()),
     SECURED_300(Stage.SECURED, Workload.BASE.withConsumer().atRate(300)),
     IDLE(Stage.SECURED, Workload.NONE);
@@ -32,10 +34,15 @@ enum Row {
         ASYNC_FLUSH,
         SYNC_FLUSH,
         RECOMMENDED,
+        TLS,
         SECURED;
 
+        boolean hasTls() {
+            return this == TLS || this == SECURED;
+        }
+
         boolean isRecommended() {
-            return this == RECOMMENDED || this == SECURED;
+            return this == RECOMMENDED || hasTls();
         }
 
         Row firstRow() {

@@ -10,6 +10,8 @@ enum Side {
     UNMODIFIED,
     /** The agent of another build. */
     BESIDE,
+    /** This agent with {@code replicationTls=off}. It differs only in a secured group. */
+    PLAINTEXT,
     AGENT;
 
     /** Reverses the order in every second round, so that a drift of the machine favours no side. */

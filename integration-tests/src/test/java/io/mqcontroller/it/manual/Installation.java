@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Follows docs/install.md. */
+/** Follows docs/install.md and docs/install-variants.md. */
 public final class Installation {
     static final String THREE_CONTROLLERS_OK = "(^n\\d .*\\bok\\b.*\\n?){3}";
 
@@ -178,8 +178,9 @@ public final class Installation {
 
     void resizeController() {
         String machine = CONTROLLERS.get(0);
-        Procedure steps = manual.open("install.md#sizing");
-        site.run(machine, despiteSlowDisk(steps.next("check disk")), "sync");
+        Procedure disk = manual.open("install-variants.md#check-a-controllers-disk");
+        site.run(machine, despiteSlowDisk(disk.next("check disk")), "sync");
+        Procedure steps = manual.open("install-variants.md#heap-size-and-jvm-options");
         steps.next("restart").on(machine).run();
         site.await(WORKSTATION, "mqctl status", THREE_CONTROLLERS_OK);
         site.run(machine, "xargs -0 < /proc/$(systemctl show --value -p MainPID mqcontroller)/cmdline", "-Xmx1g");
@@ -204,7 +205,7 @@ public final class Installation {
         writeGroupFiles("broker-b");
         startBrokers("broker-b", List.of(machine), ":10911 +master");
         site.run(machine, "systemctl stop mqbroker mqnamesrv mqcontroller");
-        Procedure steps = manual.open("install.md#without-root-or-systemd");
+        Procedure steps = manual.open("install-variants.md#without-root-or-systemd");
         site.run(machine, "export JAVA_OPTS=$SMALL_JVM\n" + steps.next("nohup").text());
         site.await(machine, "cat /etc/mqcontroller/broker.log", "boot success");
         site.await(WORKSTATION, "mqctl status", THREE_CONTROLLERS_OK);
@@ -219,7 +220,7 @@ public final class Installation {
     }
 
     void useRocketMqsLauncher(String machine) {
-        manual.open("install.md#unmodified-brokers")
+        manual.open("install-variants.md#unmodified-brokers")
                 .next("ExecStart")
                 .on(machine)
                 .run();

@@ -34,9 +34,18 @@ class ManualCoverageTest {
         List.of("plain_acl.yml", "migrateAuthFromV1Enabled", "upgrade check", "listUser")
                 .forEach(acl::exempt);
 
+        exemptChangesOfGroups();
+        exemptDisasterRecovery();
+
         for (String page : List.of("install.md", "operations.md", "migration.md")) {
             assertEquals(List.of(), manual.uncovered(page));
         }
+
+        // The machines have no Docker.
+        List<String> variants = manual.uncovered("install-variants.md").stream()
+                .filter(entry -> !entry.matches("(?s)[^#]*#(the-image|the-broker-image|docker-compose)(,.*)?"))
+                .toList();
+        assertEquals(List.of(), variants);
     }
 
     @Test
@@ -49,6 +58,44 @@ class ManualCoverageTest {
         assertEquals(uncovered, manual.uncovered("install.md").size());
         copy.run();
         assertEquals(uncovered - 1, manual.uncovered("install.md").size());
+    }
+
+    private void exemptChangesOfGroups() {
+        // DledgerMigrationIT follows this procedure, and reads the numbered steps of the next two from the page.
+        manual.open("migration.md#from-dledger-mode");
+        exempt("operations.md#add-a-group", "--dry-run", "--yes");
+        Procedure retire = manual.open("operations.md#retire-a-group");
+        // The first sentence only names the command.
+        retire.exempt("updateOrderConf");
+        List.of("--dry-run", "--yes", "--exec").forEach(retire::exempt);
+        // GroupCommandsIT cancels a retirement.
+        retire.exempt("--cancel");
+        // SecuredOnKubernetes cleans a drained group.
+        retire.exempt("group clean");
+    }
+
+    /**
+     * DisasterRecoveryIT follows these procedures with its own copy of the commands. It starts the processes without
+     * systemd, and inspects the cluster directly instead of running status, describe, group list and node list.
+     */
+    private void exemptDisasterRecovery() {
+        exempt("operations.md#prepare-the-second-site", "describe", "cert renew");
+        exempt("operations.md#fail-over", "snapshot restore", "enable", "status", "restart", "group list");
+        exempt(
+                "operations.md#return-to-the-main-site",
+                "node add",
+                "node promote",
+                "node list",
+                "describe",
+                "truncated resend",
+                "truncated list",
+                "switchover",
+                "node remove",
+                "group check");
+    }
+
+    private void exempt(String link, String... commands) {
+        List.of(commands).forEach(manual.open(link)::exempt);
     }
 
     private static final class DryRun implements Site, Application {

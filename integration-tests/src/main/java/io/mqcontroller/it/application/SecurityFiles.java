@@ -80,7 +80,7 @@ final class SecurityFiles {
         nameServer.restartAs(cluster.brokers().get(0).release());
     }
 
-    /** Follows the preparation in docs/zones.md. */
+    /** Follows "Prepare the second site" of docs/operations.md. */
     ControllerNode standbyController(ReferenceCluster cluster, String id, Host host) {
         TestCluster servers = cluster.servers();
         ControllerNode node = new ControllerNode(

@@ -23,6 +23,12 @@ final class Migration {
         installation = new Installation(manual);
     }
 
+    /** A new cluster enforces encrypted replication, which would shut out a broker without the agent. */
+    void permitPlaintextReplication() {
+        BROKERS.forEach(machine -> replicas.set(machine, "replicationTls=permissive"));
+        new RollingUpgrade(manual).restartBrokers();
+    }
+
     void removeAgent() {
         for (String machine : replicas.masterLast()) {
             Procedure steps = manual.open("migration.md#remove-the-agent").with("HOST", machine);

@@ -40,6 +40,7 @@ final class ProcedureChains {
         installation.install(Checkout.root(), application);
         application.during("rehearse a failover", installation::rehearseFailover);
         application.during("resize a controller", installation::resizeController);
+        application.during("return to permissive", migration::permitPlaintextReplication);
         application.during("remove the agent", migration::removeAgent);
         List<String> unmodified = new Replicas(manual.site()).masterLast();
         application.during("back to RocketMQ's controllers", () -> migration.backToRocketMqsControllers(unmodified));

@@ -22,7 +22,10 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Follows the drill of docs/zones.md, to the second site and back, in a secured cluster under the reference application. */
+/**
+ * Follows "Disaster recovery" of docs/operations.md, to the second site and back, in a secured cluster under the
+ * reference application.
+ */
 @NullMarked
 @Tag("network")
 @Tag("exclusive")

@@ -24,7 +24,10 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Moves the reference application, with default timers, from three DLedger brokers to a secured group, by docs/groups.md. */
+/**
+ * Moves the reference application, with default timers, from three DLedger brokers to a secured group. It follows
+ * "From DLedger mode" of docs/migration.md, with the commands of docs/operations.md.
+ */
 @NullMarked
 @Tag("exclusive")
 class DledgerMigrationIT {
@@ -68,7 +71,7 @@ class DledgerMigrationIT {
 
     /** The arguments of a command on the page, without its example of a stop command. */
     private static String[] step(String procedure, int index, String group, String... more) {
-        String command = ManualPage.read("groups.md").commands(procedure).stream()
+        String command = ManualPage.read("operations.md").commands(procedure).stream()
                 .filter(text -> text.startsWith("mqctl "))
                 .toList()
                 .get(index);

@@ -202,8 +202,8 @@ public final class Settings {
             ValueType.number(500, 60_000, "ms"),
             "2000",
             SAME_ON_ALL,
-            "How long a master with the agent may accept writes without a lease renewal. No other master is"
-                    + " elected before the lease expires.");
+            "How long a master with the agent may accept writes without a lease renewal. With asynchronous"
+                    + " replication, a failover may have to wait until the lease expires.");
     public static final Setting<Long> PREFERRED_MASTER_HOLD = KEYS.add(
             "preferredMasterHoldMillis",
             ValueType.number(0, 86_400_000, "ms"),

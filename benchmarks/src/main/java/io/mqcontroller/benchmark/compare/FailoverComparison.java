@@ -40,6 +40,16 @@ import picocli.CommandLine.Option;
                         + " conf/broker-safe.conf. Prints each run, and Markdown tables at the end, also when interrupted."
                         + " Values in lists are separated by commas.")
 public final class FailoverComparison implements Callable<Integer> {
+    /** Gives RocketMQ the agent's timeouts, and lets a new master write alone, because its slaves join late or never. */
+    private static final Map<String, String> APACHES_BEST = Map.of(
+            "minInSyncReplicas", "1",
+            "brokerHeartbeatInterval", "500",
+            "controllerHeartBeatTimeoutMills", "2000",
+            "haSendHeartbeatInterval", "500",
+            "haMaxTimeSlaveNotCatchup", "2000",
+            "checkSyncStateSetPeriod", "500",
+            "syncBrokerMetadataPeriod", "1000");
+
     @Option(
             names = "--systems",
             split = ",",
@@ -305,6 +315,9 @@ public final class FailoverComparison implements Callable<Integer> {
             // An unmodified broker keeps a core busy until this first flush, which would disturb the next run.
             keys.putIfAbsent("transactionMetricFlushInterval", "500");
         }
+        if (column.system() == ComparedSystem.APACHE) {
+            APACHES_BEST.forEach(keys::putIfAbsent);
+        }
         keys.forEach(builder::brokerKey);
         return switch (column.system()) {
             // Each run stands for an isolated fault, not for a flapping group.
@@ -313,7 +326,11 @@ public final class FailoverComparison implements Callable<Integer> {
                 startControlled(
                         builder.controllerKey("flappingBackoffMaxSeconds", "0").agents(0), column);
             case APACHE ->
-                startControlled(builder.kind(ControllerKind.APACHE_DLEDGER).agents(0), column);
+                startControlled(
+                        builder.kind(ControllerKind.APACHE_DLEDGER)
+                                .controllerKey("scanNotActiveBrokerInterval", "500")
+                                .agents(0),
+                        column);
             case DLEDGER -> new DledgerGroup(placement, keys);
         };
     }

@@ -69,8 +69,8 @@ class EncryptedReplicationIT {
     }
 
     private static void expireCertificate(TestCluster servers) {
-        String script =
-                "openssl x509 -in cert.pem -CA ../ca/cert.pem -CAkey ../ca/key.pem -days 0 -out ../expired; cp ../expired cert.pem";
+        String script = "openssl x509 -in cert.pem -x509toreq -key key.pem -copy_extensions copy | openssl x509 -req"
+                + " -copy_extensions copy -CA ../ca/cert.pem -CAkey ../ca/key.pem -days 0 -out ../expired; cp ../expired cert.pem";
         try (ManagedProcess shell = ManagedProcess.start(
                 "expire", servers.folder(), List.of("bash", "-ec", "cd secured/group-*; " + script), Map.of())) {
             assertEquals(0, shell.awaitExit(30), () -> shell.tail(20));

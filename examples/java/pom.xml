@@ -2,16 +2,19 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- The parent adds only this repository's compiler settings and linters. Your application does not need it. -->
-  <parent>
-    <groupId>io.mqcontroller</groupId>
-    <artifactId>mqcontroller-it-rocketmq</artifactId>
-    <version>0.7.0</version>
-    <relativePath>../../integration-tests/rocketmq</relativePath>
-  </parent>
+
+  <groupId>io.mqcontroller</groupId>
   <artifactId>mqcontroller-example-java</artifactId>
+  <version>1.0</version>
   <name>examples/java</name>
-  <description>A producer and a consumer with RocketMQ's Java client. docs/applications.md explains it.</description>
+  <description>A producer and a consumer with RocketMQ's Java client.</description>
+
+  <properties>
+    <maven.compiler.release>17</maven.compiler.release>
+    <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <!-- Lets a larger build run one test of another module with -Dtest. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -19,13 +22,50 @@
       <artifactId>rocketmq-client</artifactId>
       <version>5.3.3</version>
     </dependency>
-    <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version><scope>provided</scope></dependency>
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <version>1.0.1</version>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>
     <finalName>example</finalName>
     <plugins>
-      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId></plugin>
+      <!-- Maven 3.8's default versions of these plugins are older than Java 17. -->
+      <plugin><artifactId>maven-clean-plugin</artifactId><version>3.4.0</version></plugin>
+      <plugin><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
+      <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.14.0</version></plugin>
+      <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version></plugin>
+      <!-- target/example.jar runs with "java -jar", and finds its libraries in target/lib. -->
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <version>3.4.2</version>
+        <configuration>
+          <archive>
+            <manifest>
+              <mainClass>io.mqcontroller.example.plain.Orders</mainClass>
+              <addClasspath>true</addClasspath>
+              <classpathPrefix>lib/</classpathPrefix>
+            </manifest>
+          </archive>
+        </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <version>3.8.1</version>
+        <executions>
+          <execution>
+            <phase>package</phase>
+            <goals><goal>copy-dependencies</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              <includeScope>runtime</includeScope>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

@@ -2,28 +2,24 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- The parent adds only this repository's compiler settings and linters. Your application does not need it. -->
   <parent>
-    <groupId>io.mqcontroller</groupId>
-    <artifactId>mqcontroller-it-rocketmq</artifactId>
-    <version>0.7.0</version>
-    <relativePath>../../integration-tests/rocketmq</relativePath>
+    <groupId>org.springframework.boot</groupId>
+    <artifactId>spring-boot-starter-parent</artifactId>
+    <version>3.5.16</version>
+    <relativePath/>
   </parent>
-  <artifactId>mqcontroller-example-spring-boot</artifactId>
-  <name>examples/spring-boot</name>
-  <description>A producer and a listener with rocketmq-spring. docs/applications.md explains it.</description>
 
-  <dependencyManagement>
-    <dependencies>
-      <dependency>
-        <groupId>org.springframework.boot</groupId>
-        <artifactId>spring-boot-dependencies</artifactId>
-        <version>3.5.16</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
+  <groupId>io.mqcontroller</groupId>
+  <artifactId>mqcontroller-example-spring-boot</artifactId>
+  <version>1.0</version>
+  <name>examples/spring-boot</name>
+  <description>A producer and a listener with rocketmq-spring.</description>
+
+  <properties>
+    <java.version>17</java.version>
+    <!-- Lets a larger build run one test of another module with -Dtest. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -39,13 +35,43 @@
       <artifactId>rocketmq-client</artifactId>
       <version>5.3.3</version>
     </dependency>
-    <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version><scope>provided</scope></dependency>
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <version>1.0.1</version>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>
     <finalName>example</finalName>
     <plugins>
-      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId></plugin>
+      <!-- target/example.jar runs with "java -jar", and finds its libraries in target/lib. -->
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive>
+            <manifest>
+              <mainClass>io.mqcontroller.example.spring.OrdersApplication</mainClass>
+              <addClasspath>true</addClasspath>
+              <classpathPrefix>lib/</classpathPrefix>
+            </manifest>
+          </archive>
+        </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>package</phase>
+            <goals><goal>copy-dependencies</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              <includeScope>runtime</includeScope>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

@@ -74,7 +74,11 @@
     </profile>
     <profile>
       <id>examples</id>
-      <modules><module>../../examples/java</module><module>../../examples/spring-boot</module></modules>
+      <modules>
+        <module>../../examples/java</module>
+        <module>../../examples/spring-boot</module>
+        <module>../../examples/lint-pom.xml</module>
+      </modules>
     </profile>
   </profiles>
 

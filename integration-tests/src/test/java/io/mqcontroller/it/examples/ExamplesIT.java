@@ -124,6 +124,8 @@ class ExamplesIT {
             String output = String.join("\n", example.process().lines());
             assertEquals(1, exitCode, output);
             assertTrue(output.contains(reason), output);
+            assertTrue(output.contains("The CA is wrong"), output);
+            assertTrue(output.contains("The name servers require TLS"), output);
             assertEquals(List.of(), example.since(0, Verb.SENT));
         }
     }

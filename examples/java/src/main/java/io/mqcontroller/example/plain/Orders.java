@@ -27,6 +27,16 @@ import org.jspecify.annotations.NullMarked;
 public final class Orders {
     private static final String TOPIC = "orders";
 
+    /** The client reports all of these causes as a missing topic. */
+    private static final String NO_ROUTE =
+            """
+            Cannot fetch the route of the topic "%s" from the name servers %s. Likely causes:
+            - The CA is wrong. Set -Dtls.client.trustCertPath to this cluster's ca.pem.
+            - The name servers require TLS. Set the four TLS options of README.md.
+            - No name server is reachable. Check NAMESRV_ADDR.
+            - The topic does not exist, or its brokers are down. Create a topic with "mqadmin updateTopic".
+            In ~/logs/rocketmqlogs/rocketmq_client.log, a wrong CA appears as an SSLHandshakeException.""";
+
     private final int perSecond = Integer.getInteger("orders.per-second", 1);
     private final ScheduledExecutorService senders = Executors.newScheduledThreadPool(perSecond);
     private final DefaultMQProducer producer;
@@ -73,7 +83,7 @@ public final class Orders {
     }
 
     /** Makes the JVM's slow first TLS handshake, for which a starting consumer's timeout may be too short. */
-    private void fetchRoute() throws MQClientException {
+    private void fetchRoute() {
         for (int attempt = 1; ; attempt++) {
             try {
                 producer.fetchPublishMessageQueues(TOPIC);
@@ -81,7 +91,7 @@ public final class Orders {
             } catch (MQClientException e) {
                 // After a failed connection, the client tries the next name server.
                 if (attempt == 3) {
-                    throw e;
+                    throw new IllegalStateException(NO_ROUTE.formatted(TOPIC, producer.getNamesrvAddr()), e);
                 }
             }
         }

@@ -21,11 +21,21 @@ import org.springframework.stereotype.Component;
 class OrderSender implements CommandLineRunner {
     private static final Logger LOG = LoggerFactory.getLogger(OrderSender.class);
 
+    /** The client reports all of these causes as a missing topic. */
+    private static final String NO_ROUTE =
+            """
+            Cannot fetch the route of the topic "%s" from the name servers %s. Likely causes:
+            - The CA is wrong. Set -Dtls.client.trustCertPath to this cluster's ca.pem.
+            - The name servers require TLS. Set the four TLS options of README.md.
+            - No name server is reachable. Check NAMESRV_ADDR.
+            - The topic does not exist, or its brokers are down. Create a topic with "mqadmin updateTopic".
+            In ~/logs/rocketmqlogs/rocketmq_client.log, a wrong CA appears as an SSLHandshakeException.""";
+
     private final RocketMQTemplate template;
     private final int perSecond;
     private final ScheduledExecutorService senders;
 
-    OrderSender(RocketMQTemplate template, @Value("${orders.per-second:1}") int perSecond) throws MQClientException {
+    OrderSender(RocketMQTemplate template, @Value("${orders.per-second:1}") int perSecond) {
         this.template = template;
         this.perSecond = perSecond;
         senders = Executors.newScheduledThreadPool(perSecond);
@@ -40,7 +50,7 @@ class OrderSender implements CommandLineRunner {
     }
 
     /** Makes the JVM's slow first TLS handshake, for which a starting consumer's timeout may be too short. */
-    private void fetchRoute() throws MQClientException {
+    private void fetchRoute() {
         for (int attempt = 1; ; attempt++) {
             try {
                 template.getProducer().fetchPublishMessageQueues("orders");
@@ -48,7 +58,8 @@ class OrderSender implements CommandLineRunner {
             } catch (MQClientException e) {
                 // After a failed connection, the client tries the next name server.
                 if (attempt == 3) {
-                    throw e;
+                    String nameServers = template.getProducer().getNamesrvAddr();
+                    throw new IllegalStateException(NO_ROUTE.formatted("orders", nameServers), e);
                 }
             }
         }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The pages in the archive are for operators, who have neither the sources nor Maven. */
+/** The archive's pages are for operators, who have neither the sources nor Maven. Only the examples need Maven. */
 @Tag("extended")
 class ArchivePagesIT {
     @TempDir
@@ -28,8 +28,13 @@ class ArchivePagesIT {
 
         assertTrue(links.pages().contains(folder.resolve("README.md")), links.pages()::toString);
         assertEquals(List.of(), links.dead());
+        List<Path> exampleReadmes =
+                List.of(folder.resolve("examples/java/README.md"), folder.resolve("examples/spring-boot/README.md"));
+        assertTrue(links.pages().containsAll(exampleReadmes), links.pages()::toString);
         for (Path page : links.pages()) {
-            assertFalse(Files.readString(page).contains("mvn "), () -> page + " speaks of Maven");
+            if (!exampleReadmes.contains(page)) {
+                assertFalse(Files.readString(page).contains("mvn "), () -> page + " speaks of Maven");
+            }
         }
     }
 

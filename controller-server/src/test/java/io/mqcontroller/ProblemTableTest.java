@@ -117,7 +117,7 @@ class ProblemTableTest {
                                     .orElse("none"))
                     .collect(Collectors.joining(" | ", "| ", " |")));
         }
-        String section = find("(?s)\n## Problems\n(.*?)\n## ", read("docs/design/health.md"));
+        String section = find("(?s)\n## Problems\n(.*?)\n## ", read("docs/monitoring.md"));
         assertEquals(
                 String.join("\n", expected),
                 section.lines().filter(line -> line.startsWith("| `")).collect(Collectors.joining("\n")));

@@ -1,6 +1,7 @@
 package io.mqcontroller.server.metrics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.AgentsView;
@@ -45,6 +46,7 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +57,7 @@ class AlarmRulesTest {
     private static final Path DOCS = Path.of("..");
     private static final Pattern ALARM = Pattern.compile("- alert: (\\w+)");
     private static final Pattern RUNBOOK = Pattern.compile("runbook_url: .*/(runbooks/\\w+\\.md)'");
+    private static final Pattern SECTION = Pattern.compile("^Runbook: \\[.+]\\(([\\w-]+\\.md)#[\\w-]+\\)\\.$");
     private static final Pattern TESTED = Pattern.compile("alertname: (\\w+)");
     private static final Pattern SERIES = Pattern.compile("\\b(mqcontroller|rocketmq)_[a-z0-9_]+");
     private static final Pattern RULE = Pattern.compile(
@@ -123,8 +126,33 @@ class AlarmRulesTest {
             String severity = rule.group(4);
             String expected = severity.substring(0, 1).toUpperCase(Locale.ROOT) + severity.substring(1) + ". `"
                     + rule.group(2) + "`" + (rule.group(3) == null ? "" : " for " + rule.group(3)) + ".";
-            assertTrue(page.startsWith("# " + alarm + "\n\n" + expected + "\n"), () -> alarm + ".md: " + expected);
-            assertTrue(index.contains("[" + alarm + "](" + alarm + ".md)"), alarm);
+            List<String> lines = page.lines().toList();
+            assertEquals(expected, lines.get(2), alarm);
+            String symptom = symptomPageOf(alarm, lines);
+            String link = "[" + alarm + "](" + alarm + ".md)";
+            assertTrue(
+                    index.lines().anyMatch(row -> row.contains("](" + symptom + ") | ") && row.contains(link)),
+                    () -> alarm + " is not in the row of " + symptom);
+        }
+    }
+
+    /** The page of an alert is either the runbook of a symptom, or ends with a link to a section of one. */
+    private static String symptomPageOf(String alarm, List<String> lines) {
+        if (lines.get(0).endsWith(" (" + alarm + ")")) {
+            return alarm + ".md";
+        }
+        assertEquals("# " + alarm, lines.get(0));
+        List<String> linked = found(SECTION, lines.get(lines.size() - 1));
+        assertEquals(1, linked.size(), () -> alarm + " leads to no runbook");
+        return linked.get(0);
+    }
+
+    @Test
+    void noRunbookDependsOnTheDesign() throws IOException {
+        try (Stream<Path> pages = Files.list(DOCS.resolve("docs/runbooks"))) {
+            for (Path page : pages.toList()) {
+                assertFalse(Files.readString(page).contains("design/"), page::toString);
+            }
         }
     }
 

@@ -32,6 +32,7 @@ class TranslatedPagesTest {
             "performance.md",
             "guarantees.md",
             "install.md",
+            "monitoring.md",
             "operations.md",
             "security.md",
             "migration.md");

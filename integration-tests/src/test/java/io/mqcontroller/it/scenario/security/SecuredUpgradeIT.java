@@ -71,6 +71,7 @@ class SecuredUpgradeIT {
                 ReferenceApplication application = mixed.startApplication("shop", options)) {
             cluster = mixed.servers();
             application.awaitBalanced();
+            application.awaitEachKind();
             long beganMs = System.currentTimeMillis();
             assertTrue(update(mixed, "enforcing", 4).contains("does not encrypt replication"));
             assertTrue(capture.finish().bodies() > 0);

@@ -108,6 +108,7 @@ public final class GroupReports {
                         "CLUSTER",
                         "GROUP",
                         "MASTER",
+                        "MASTER ADDRESS",
                         "EPOCH",
                         "SYNC STATE SET",
                         "SET EPOCH",
@@ -117,6 +118,7 @@ public final class GroupReports {
                         "DRAINED",
                         "SINCE",
                         "PROBLEM")
+                .showToPeopleIfUsed("MASTER ADDRESS")
                 .showToPeopleIfUsed("PHASE")
                 .showIfUsed("DRAINED")
                 .showToPeopleIfUsed("SINCE")
@@ -127,6 +129,7 @@ public final class GroupReports {
                     group.getGroup().getCluster(),
                     group.getGroup().getBrokerName(),
                     group.getMaster() == 0 ? "-" : group.getMaster(),
+                    Cell.text(masterOf(group).map(ReplicaDetails::getAddress).orElse("")),
                     group.getMasterEpoch(),
                     setOf(group),
                     group.getSyncStateSetEpoch(),
@@ -142,7 +145,7 @@ public final class GroupReports {
     }
 
     /** The state describes the replicas, but people must not read "ok" beside an open loss. */
-    private static Cell stateCell(GroupDetails group) {
+    static Cell stateCell(GroupDetails group) {
         State state = stateOf(group);
         if (state == State.NO_MASTER && hasLiveMaster(group)) {
             return new Cell("no writes", text(state), Tone.BAD);

@@ -41,6 +41,11 @@ public final class Groups {
         return ask(controllers, GroupsRequest.newBuilder().setCluster(cluster));
     }
 
+    /** The first groups by name, and whether there are more. */
+    static GroupsReply first(Controllers controllers, int limit) throws CallException {
+        return page(controllers, GroupsRequest.newBuilder().setLimit(limit));
+    }
+
     /** All that the leader knows under this name, which may be qualified by a cluster. */
     public static GroupsReply matching(Controllers controllers, String name) throws CallException {
         return ask(controllers, requestFor(name));
@@ -150,15 +155,22 @@ public final class Groups {
         return "replica " + id + " is not registered; \"mqctl group describe " + name + "\" lists the replicas";
     }
 
+    private static GroupsReply page(Controllers controllers, GroupsRequest.Builder request) throws CallException {
+        GroupsReply page = controllers
+                .askLeader(false, () -> ClientFrame.newBuilder()
+                        .setOperator(OperatorRequest.newBuilder().setGroups(request)))
+                .getOperator()
+                .getGroups();
+        GroupsReply.Builder assessed = page.toBuilder().clearGroups();
+        page.getGroupsList().forEach(group -> assessed.addGroups(OlderLeaders.assessed(group, request.getOptions())));
+        return assessed.build();
+    }
+
     private static GroupsReply ask(Controllers controllers, GroupsRequest.Builder request) throws CallException {
         List<GroupDetails> all = new ArrayList<>();
         while (true) {
-            GroupsReply page = controllers
-                    .askLeader(false, () -> ClientFrame.newBuilder()
-                            .setOperator(OperatorRequest.newBuilder().setGroups(request)))
-                    .getOperator()
-                    .getGroups();
-            page.getGroupsList().forEach(group -> all.add(OlderLeaders.assessed(group, request.getOptions())));
+            GroupsReply page = page(controllers, request);
+            all.addAll(page.getGroupsList());
             if (!page.getMore()) {
                 return page.toBuilder().clearGroups().addAllGroups(all).build();
             }

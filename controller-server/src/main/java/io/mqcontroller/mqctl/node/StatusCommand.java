@@ -1,6 +1,7 @@
 package io.mqcontroller.mqctl.node;
 
 import io.mqcontroller.mqctl.client.SessionCommand;
+import io.mqcontroller.mqctl.group.GroupOverview;
 import io.mqcontroller.mqctl.node.ClusterStatus.Node;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Cell.Tone;
@@ -9,6 +10,7 @@ import io.mqcontroller.mqctl.report.Problems;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
 import io.mqcontroller.proto.controller.FailedCheck;
+import io.mqcontroller.proto.controller.GroupProblems;
 import io.mqcontroller.proto.controller.MemberPart;
 import io.mqcontroller.proto.controller.NodeRole;
 import io.mqcontroller.proto.controller.NodeStatusReply;
@@ -23,10 +25,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
-/** {@code mqctl status}: all controllers in one table. */
+/** {@code mqctl status}: shows the controllers in one table, and the groups in another. */
 @Command(
         name = "status",
-        description = "Shows the most severe group problem, and the role, lag and health of each controller.")
+        description =
+                "Shows the most severe problem, the health of each controller, and the master and slaves of each group.")
 public final class StatusCommand extends SessionCommand {
 
     private static final JsonView<FailedCheck> CHECK =
@@ -50,7 +53,14 @@ public final class StatusCommand extends SessionCommand {
         List<Cell> incidents = cluster.problems()
                 .map(problems -> IncidentLines.of(controllers, problems))
                 .orElse(List.of());
-        session().print(report(cluster, incidents));
+        Report report = report(cluster, incidents);
+        if (session().isForPeople() && cluster.leads()) {
+            GroupOverview.addTo(
+                    report,
+                    controllers,
+                    cluster.problems().map(GroupProblems::getWorstList).orElse(List.of()));
+        }
+        session().print(report);
         return (cluster.isReached() ? ExitCode.OK : ExitCode.UNAVAILABLE).number();
     }
 

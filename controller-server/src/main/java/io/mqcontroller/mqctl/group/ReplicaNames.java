@@ -1,0 +1,32 @@
+package io.mqcontroller.mqctl.group;
+
+import io.mqcontroller.proto.config.Addresses;
+import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.ReplicaDetails;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/** Names the replicas of one group for people: by host, with the port if several share it, and by id if the address is unknown. */
+@NullMarked
+record ReplicaNames(Map<Long, String> addresses) {
+    static ReplicaNames in(GroupDetails group) {
+        return new ReplicaNames(group.getReplicasList().stream()
+                .collect(Collectors.toMap(ReplicaDetails::getBrokerId, ReplicaDetails::getAddress)));
+    }
+
+    String of(long id) {
+        String address = addresses.getOrDefault(id, "");
+        if (address.isEmpty()) {
+            return "replica " + id;
+        }
+        String host = Addresses.machine(address);
+        return addresses.values().stream()
+                                .map(Addresses::machine)
+                                .filter(host::equals)
+                                .count()
+                        > 1
+                ? address
+                : host;
+    }
+}

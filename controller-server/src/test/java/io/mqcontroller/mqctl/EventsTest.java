@@ -1,6 +1,7 @@
 package io.mqcontroller.mqctl;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.mqctl.group.EventReports;
@@ -18,6 +19,7 @@ import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.wire.client.FakeController;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +41,8 @@ class EventsTest {
             .setDecidedHere(true)
             .addInputs("2, in sync: alive, epoch 4, offset 500")
             .setDurationMs(130)
+            .putAddresses(1, "10.0.0.6:10911")
+            .putAddresses(2, "10.0.0.5:10911")
             .build();
     private static final Event LEADER = Event.newBuilder()
             .setIndex(10)
@@ -139,14 +143,14 @@ class EventsTest {
             ctl.expect(0, "events --inputs");
             assertEquals(
                     List.of(
-                            "EVENT           GROUP       CHANGE (CAUSE)",
-                            "master changed  C/broker-a  1 -> 2, epoch 5, set [1,2] -> [2] (operator)",
-                            "                              election 130 ms, writes paused 200 ms",
-                            "                              2, in sync: alive, epoch 4, offset 500",
-                            "request served  C/broker-a  n1: switch over to 2 (operator admin from 10.0.0.9)"),
+                            "GROUP       EVENT",
+                            "C/broker-a  10.0.0.6 was replaced; 10.0.0.5 is master (operator)",
+                            "              election 130 ms, writes paused 200 ms",
+                            "              10.0.0.5, in sync: alive, epoch 4, offset 500",
+                            "C/broker-a  controller n1 served a request: switch over to 2 (operator admin from 10.0.0.9)"),
                     ctl.output()
                             .lines()
-                            .map(line -> line.substring(ctl.output().indexOf("EVENT")))
+                            .map(line -> line.substring(ctl.output().indexOf("GROUP")))
                             .toList());
             ctl.expect(
                     0,
@@ -156,6 +160,32 @@ class EventsTest {
         assertEquals(
                 "2023-11-14 22:13:20.200  operator asked  C/broker-a: n1: switch over to 2 (operator at admin (certificate) 10.0.0.9:33566)\n",
                 new Renderer(Format.plain, false).render(EventReports.line(asked, ZoneOffset.UTC)));
+    }
+
+    @Test
+    void peopleGetSentencesWithAddressesAndATimeZone() {
+        Event.Builder set =
+                heardOf(1).toBuilder().setKind(EventKind.SYNC_STATE_SET_CHANGED).setCause("slave is down");
+        Map.of(
+                        ELECTION.toBuilder(),
+                        "2023-11-15 06:13:20.123 +08:00  C/broker-a: 10.0.0.6 failed; 10.0.0.5 is master",
+                        ELECTION.toBuilder().removeAddresses(1),
+                        "replica 1 failed; 10.0.0.5 is master",
+                        ELECTION.toBuilder().putAddresses(1, "10.0.0.5:20911"),
+                        "10.0.0.5:20911 failed; 10.0.0.5:10911 is master",
+                        ELECTION.toBuilder().setMaster(0),
+                        "10.0.0.6 failed; the group has no master",
+                        ELECTION.toBuilder().setUnclean(true),
+                        "is master; UNCLEAN",
+                        ELECTION.toBuilder().setMasterBefore(0).setCause("first"),
+                        ": 10.0.0.5 is master (first election)",
+                        set,
+                        "10.0.0.6 left the SyncStateSet (slave is down)")
+                .forEach((event, sentence) -> {
+                    String line = new Renderer(Format.table, false)
+                            .render(EventReports.line(event.build(), ZoneOffset.ofHours(8)));
+                    assertTrue(line.contains(sentence), line);
+                });
     }
 
     @Test
@@ -184,6 +214,7 @@ class EventsTest {
         try (CtlHarness ctl = new CtlHarness(request -> answer(ELECTION))) {
             assertEquals(0, ctl.run("events", "C/broker-a", "-o", "json"));
             assertTrue(ctl.output().contains("\"durationMs\" : 130"), ctl.output());
+            assertFalse(ctl.output().contains("10.0.0.5"), ctl.output());
             assertTrue(ctl.output().contains("\"2, in sync: alive, epoch 4, offset 500\""), ctl.output());
         }
     }
@@ -195,8 +226,7 @@ class EventsTest {
                 request.hasOperator() && asked.incrementAndGet() > 1 ? answer(LEADER, ELECTION) : answer(LEADER))) {
             assertEquals(0, ctl.run("watch", "--count", "2", "--interval", "1ms"));
             assertEquals(1, ctl.output().lines().count(), ctl.output());
-            assertTrue(ctl.output().contains("C/broker-a: 1 -> 2, epoch 5"), ctl.output());
-            assertTrue(ctl.output().contains("(master dead, took 130 ms)"), ctl.output());
+            ctl.assertPrinted("C/broker-a: 10.0.0.6 failed; 10.0.0.5 is master; election 130 ms");
         }
     }
 
@@ -218,7 +248,7 @@ class EventsTest {
         })) {
             assertEquals(0, ctl.run("watch", "--count", "3", "--interval", "1ms"));
             assertEquals(1, ctl.output().lines().count(), ctl.output());
-            assertTrue(ctl.output().contains("C/broker-a: 1 -> 2, epoch 5"), ctl.output());
+            assertTrue(ctl.output().contains("C/broker-a: 10.0.0.6 failed"), ctl.output());
         }
     }
 

@@ -96,7 +96,7 @@ class WatchTest {
         assertEquals(3, screens.length, ctl.output());
         assertTrue(screens[1].contains("n0") && screens[1].contains("The only group is ok."), screens[1]);
         assertTrue(screens[2].contains("broker-a") && screens[2].contains("1 of 1 group is not ok."), screens[2]);
-        assertTrue(screens[2].contains("n0 leads"), screens[2]);
+        assertTrue(screens[2].contains("n0 is the leader"), screens[2]);
     }
 
     @Test
@@ -104,7 +104,7 @@ class WatchTest {
         leaderless = true;
         assertEquals(0, ctl.runLive("watch", "--count", "1", "--interval", "1ms"), ctl::errors);
         assertTrue(screens()[1].contains("nobody leads"), ctl.output());
-        assertTrue(screens()[1].contains("n0 leads"), ctl.output());
+        assertTrue(screens()[1].contains("n0 is the leader"), ctl.output());
     }
 
     @Test
@@ -133,7 +133,7 @@ class WatchTest {
                     .setAtWallMs(i)
                     .setKind(EventKind.SYNC_STATE_SET_CHANGED)
                     .setGroup(GroupFixtures.GROUP)
-                    .setSyncStateSetEpoch(i)
+                    .addSyncStateSet(i)
                     .setCause("operator")
                     .setAskedBy("192.168.100.200:41812");
         }
@@ -145,7 +145,7 @@ class WatchTest {
             List<String> lines = small.output().replace(CLEAR, "").lines().toList();
             assertEquals(23, lines.size(), small::output);
             assertTrue(lines.stream().allMatch(line -> line.length() <= 80), small::output);
-            small.assertPrinted("n0", "epoch 30", "from 192.168.100.200)");
+            small.assertPrinted("n0", "replica 30 joined", "192.168.100.200)");
         }
     }
 }

@@ -22,8 +22,10 @@ import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.MetadataRecord;
+import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.raft.core.Entry;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -120,7 +122,7 @@ final class CommittedRecords {
                 effect.records().forEach(record -> brake.onCommitted(record, effect.before()));
             }
             effect.records().forEach(record -> compareLogs(record, effect.before()));
-            effect.records().forEach(record -> onEffect(record, effect.own()));
+            effect.records().forEach(record -> onEffect(record, effect));
         }
     }
 
@@ -163,10 +165,10 @@ final class CommittedRecords {
         }
     }
 
-    private void onEffect(MetadataRecord record, boolean own) {
+    private void onEffect(MetadataRecord record, DecisionLog.Effect effect) {
         if (record instanceof MetadataRecord.MasterChanged changed) {
-            onMasterChanged(changed, own);
-        } else if (record instanceof MetadataRecord.SyncStateSetChanged changed && own) {
+            onMasterChanged(changed, effect);
+        } else if (record instanceof MetadataRecord.SyncStateSetChanged changed && effect.own()) {
             observer.onSyncStateSetAltered(changed.group());
             log.committed().metadata().group(changed.group()).ifPresent(announcer::announceToAgents);
         } else if (record instanceof MetadataRecord.ReplicasRemoved removed) {
@@ -193,8 +195,8 @@ final class CommittedRecords {
         agents.forget(key);
     }
 
-    private void onMasterChanged(MetadataRecord.MasterChanged changed, boolean own) {
-        if (!own) {
+    private void onMasterChanged(MetadataRecord.MasterChanged changed, DecisionLog.Effect effect) {
+        if (!effect.own()) {
             // Entries before the first leader is known are this member's own log, read back after a start.
             if (knowsLeader) {
                 announcer.remember(changed.group(), clock.nowMs());
@@ -203,9 +205,13 @@ final class CommittedRecords {
         }
         LOG.atLevel(changed.reason().isFailure() || changed.unclean() ? Level.WARN : Level.INFO)
                 .log(
-                        "event=master_changed group={} master={} masterEpoch={} syncStateSet={} syncStateSetEpoch={} reason={} unclean={}",
+                        "event=master_changed group={} master={} masterAddress={} previousAddress={} masterEpoch={}"
+                                + " syncStateSet={} syncStateSetEpoch={} reason={} unclean={}",
                         changed.group(),
                         changed.master().map(Object::toString).orElse("none"),
+                        addressOf(
+                                effect.after().metadata().group(changed.group()).flatMap(BrokerGroup::masterReplica)),
+                        addressOf(effect.before().group(changed.group()).flatMap(BrokerGroup::masterReplica)),
                         changed.masterEpoch(),
                         changed.syncStateSet().describeMembers(),
                         changed.syncStateSet().epoch(),
@@ -214,5 +220,9 @@ final class CommittedRecords {
         observer.onElection(changed.group(), changed.reason(), changed.master(), changed.unclean());
         log.committed().metadata().group(changed.group()).ifPresent(announcer::announce);
         switchOvers.onMasterChanged(changed);
+    }
+
+    private static String addressOf(Optional<Replica> master) {
+        return master.map(Replica::address).orElse("none");
     }
 }

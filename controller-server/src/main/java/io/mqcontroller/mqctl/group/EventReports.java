@@ -18,16 +18,15 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Renders events of the history as text and fields. */
 public final class EventReports {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS");
 
-    private static final DateTimeFormatter TODAY = DateTimeFormatter.ofPattern("HH:mm:ss");
-    private static final DateTimeFormatter EARLIER = DateTimeFormatter.ofPattern("MM-dd HH:mm");
+    private static final DateTimeFormatter ZONED = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS xxx");
+    private static final DateTimeFormatter TODAY = DateTimeFormatter.ofPattern("HH:mm:ss xxx");
+    private static final DateTimeFormatter EARLIER = DateTimeFormatter.ofPattern("MM-dd HH:mm xxx");
 
     /** Those that say who has which role in a group. */
     private static final Set<EventKind> ROLES = EnumSet.of(
@@ -37,9 +36,6 @@ public final class EventReports {
             EventKind.GROUP_REMOVED,
             EventKind.REPLICA_DRAINED,
             EventKind.REPLICA_UNDRAINED);
-
-    /** For example {@code admin (certificate) 10.0.0.9:33566}, or only the address. */
-    private static final Pattern CALLER = Pattern.compile("(?:(.+) \\([a-z]+\\) )?(.+):[0-9]+");
 
     private static final JsonView<Event> JSON = JsonView.of(Event.getDefaultInstance())
             .rename("kind", "event")
@@ -61,7 +57,7 @@ public final class EventReports {
             .nullUnless(
                     event -> ROLES.contains(event.getKind()) && event.hasGroup(), "masterEpoch", "syncStateSetEpoch")
             .nullUnless(event -> !event.getKey().isEmpty(), "valueBefore", "value")
-            .omit("ordinal", "decidedHere");
+            .omit("ordinal", "decidedHere", "addresses");
 
     private EventReports() {}
 
@@ -76,7 +72,7 @@ public final class EventReports {
         List<Object> fields = new ArrayList<>();
         for (Event event : events) {
             table.row(
-                    timeOf(event, zone),
+                    timeOf(event, TIME, zone),
                     event.getIndex(),
                     kindOf(event),
                     event.hasGroup() ? Groups.name(event.getGroup()) : "-",
@@ -93,18 +89,18 @@ public final class EventReports {
 
     /** Events for people. Only the last column has long texts, so that one long event does not widen every line. */
     public static Report compact(List<Event> events, boolean inputs, ZoneId zone) {
-        Table table = new Table("TIME", "EVENT", "GROUP", "CHANGE (CAUSE)");
+        Table table = new Table("TIME", "GROUP", "EVENT");
         for (Event event : events) {
+            EventSentence sentence = new EventSentence(event);
             table.row(
-                    timeOf(event, zone),
-                    labelOf(event),
+                    timeOf(event, ZONED, zone),
                     event.hasGroup() ? Groups.name(event.getGroup()) : Table.NOTHING,
-                    Cell.of(explained(event, shortCauseOf(event), isTimed(event) ? "" : took(event)), toneOf(event)));
-            if (isTimed(event)) {
-                table.row("", "", "", "  " + timing(event));
+                    Cell.of(sentence.text(), toneOf(event)));
+            if (!timing(event).isEmpty()) {
+                table.row("", "", "  " + timing(event));
             }
             if (inputs) {
-                event.getInputsList().forEach(input -> table.row("", "", "", "  " + input));
+                sentence.inputs().forEach(input -> table.row("", "", "  " + input));
             }
         }
         return reportOf(events, table);
@@ -128,42 +124,27 @@ public final class EventReports {
 
     /** One event as a line. */
     public static Report line(Event event, ZoneId zone) {
-        String time = timeOf(event, zone).shown() + "  ";
         Cell sentence = sentence(event);
         return new Report("Event")
                 .field("event", JSON.fields(event))
-                .line(new Cell(time + sentence.shown(), time + sentence.plain(), Tone.NONE));
+                .line(new Cell(
+                        timeOf(event, ZONED, zone).shown() + "  " + sentence.shown(),
+                        timeOf(event, TIME, zone).shown() + "  " + sentence.plain(),
+                        Tone.NONE));
     }
 
     private static Cell sentence(Event event) {
         String group = event.hasGroup() ? Groups.name(event.getGroup()) + ": " : "";
-        String took = isTimed(event) ? "; " + timing(event) : took(event);
+        String timing = timing(event).isEmpty() ? "" : "; " + timing(event);
         return new Cell(
-                labelOf(event) + "  " + group + explained(event, shortCauseOf(event), took),
-                kindOf(event) + "  " + group + explained(event, causeOf(event), took),
+                group + new EventSentence(event).text() + timing,
+                kindOf(event) + "  " + group + changeOf(event) + " (" + causeOf(event)
+                        + (event.getUnclean() ? ", UNCLEAN" : "") + (isTimed(event) ? timing : took(event)) + ")",
                 toneOf(event));
-    }
-
-    private static String explained(Event event, String cause, String took) {
-        return changeOf(event) + " (" + cause + (event.getUnclean() ? ", UNCLEAN" : "") + took + ")";
     }
 
     private static String took(Event event) {
         return event.hasDurationMs() ? ", took " + event.getDurationMs() + " ms" : "";
-    }
-
-    /** A request is recorded with its response, so it follows the changes that it caused. */
-    private static String labelOf(Event event) {
-        return event.getKind() == EventKind.OPERATOR_ASKED ? "request served" : kindOf(event);
-    }
-
-    /** Leaves out the client's port and how it authenticated. */
-    private static String shortCauseOf(Event event) {
-        Matcher caller = CALLER.matcher(event.getAskedBy());
-        if (!caller.matches()) {
-            return causeOf(event);
-        }
-        return event.getCause() + (caller.group(1) == null ? "" : " " + caller.group(1)) + " from " + caller.group(2);
     }
 
     private static Tone toneOf(Event event) {
@@ -195,12 +176,12 @@ public final class EventReports {
         return event.getAskedBy().isEmpty() ? event.getCause() : event.getCause() + " at " + event.getAskedBy();
     }
 
-    private static Cell timeOf(Event event, ZoneId zone) {
+    private static Cell timeOf(Event event, DateTimeFormatter format, ZoneId zone) {
         if (event.getAtWallMs() == 0) {
             return Cell.of("before the start");
         }
         Instant at = Instant.ofEpochMilli(event.getAtWallMs());
-        return new Cell(TIME.format(at.atZone(zone)), at.toString(), Tone.NONE);
+        return new Cell(format.format(at.atZone(zone)), at.toString(), Tone.NONE);
     }
 
     private static String kindOf(Event event) {

@@ -42,7 +42,7 @@ final class RowJson {
             .absentUnless(Event::getDecidedHere, "inputs")
             .absentUnless(EventAnswers::isOperation, "what", "replica", "controller", "askedBy")
             .absentUnless(event -> !event.getKey().isEmpty(), "configKey", "valueBefore", "value")
-            .omit("index", "ordinal", "decidedHere");
+            .omit("index", "ordinal", "decidedHere", "addresses");
 
     private RowJson() {}
 

@@ -5,6 +5,7 @@ import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.controller.history.HistoryEvent;
 import io.mqcontroller.controller.reports.StateMessages;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.SyncStateSet;
 import io.mqcontroller.proto.controller.Event;
@@ -26,14 +27,22 @@ public final class EventAnswers {
 
     private EventAnswers() {}
 
-    public static EventsReply of(List<EventHistory.Seen> history, EventsRequest request) {
+    public static EventsReply of(List<EventHistory.Seen> history, EventsRequest request, ClusterMetadata metadata) {
         List<EventHistory.Seen> wanted =
                 history.stream().filter(seen -> isWanted(seen.event(), request)).toList();
         int asked = request.getLimit();
         int limit = asked <= 0 ? MAX_EVENTS : Math.min(asked, MOST_EVENTS);
         EventsReply.Builder reply = EventsReply.newBuilder();
-        wanted.subList(Math.max(0, wanted.size() - limit), wanted.size()).forEach(seen -> reply.addEvents(of(seen)));
+        wanted.subList(Math.max(0, wanted.size() - limit), wanted.size())
+                .forEach(seen -> reply.addEvents(withAddresses(seen, metadata)));
         return reply.build();
+    }
+
+    private static Event withAddresses(EventHistory.Seen seen, ClusterMetadata metadata) {
+        Event.Builder event = of(seen).toBuilder();
+        seen.event().group().flatMap(metadata::group).ifPresent(group -> group.replicas()
+                .forEach((id, replica) -> event.putAddresses(id.value(), replica.address())));
+        return event.build();
     }
 
     private static boolean isWanted(HistoryEvent event, EventsRequest request) {

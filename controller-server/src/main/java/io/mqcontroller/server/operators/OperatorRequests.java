@@ -103,7 +103,11 @@ public final class OperatorRequests {
             case BROKERS -> brokers();
             case CLEAN_GROUP -> clean(requests.cleanBrokers(request.getCleanGroup()), requests.remote());
             case EVENTS ->
-                done(OperatorReply.newBuilder().setEvents(EventAnswers.of(inspector.history(), request.getEvents())));
+                done(OperatorReply.newBuilder()
+                        .setEvents(EventAnswers.of(
+                                inspector.history(),
+                                request.getEvents(),
+                                inspector.view().metadata())));
             case STATE_HASH ->
                 inspector
                         .stateHash(request.getStateHash().getIndex())

@@ -58,7 +58,11 @@ class RoleChangeLogsIT {
                 cluster.awaitContinuesWithout(killed);
             });
             assertEquals(1, warnings.size(), warnings::toString);
-            assertTrue(warnings.get(0).matches(".*event=master_changed .* reason=MASTER_DEAD .*"), warnings::toString);
+            assertTrue(
+                    warnings.get(0)
+                            .matches(
+                                    ".*event=master_changed .* masterAddress=\\S+:\\d+ previousAddress=\\S+:\\d+ .* reason=MASTER_DEAD .*"),
+                    warnings::toString);
         }
     }
 

@@ -157,7 +157,7 @@ class OperationsIT {
             node.process().terminate(60);
             cluster.controllers().start(node);
         });
-        String history = expect("events --limit 500", "cabling", "request served", "master changed");
+        String history = expect("events --limit 500", "cabling", "served a request", " is master");
         assertFalse(history.contains("before the start"), history);
 
         expect("group check --wait", "ok");

@@ -35,6 +35,7 @@ public final class EndReport implements AutoCloseable {
     private Optional<Boolean> dispensable = Optional.empty();
 
     private boolean reported;
+    private long downSinceMs;
     private int repeats;
     private boolean changed;
 
@@ -63,7 +64,7 @@ public final class EndReport implements AutoCloseable {
                 false,
                 List.of());
         EndReport unsent = new EndReport(nothing, new ControllerLinks(login -> ControllerAccess.PLAIN));
-        unsent.send();
+        unsent.send(0);
         ServerFrame answer = ServerFrame.newBuilder()
                 .setGroup(GroupReply.newBuilder()
                         .setGroup(
@@ -77,21 +78,27 @@ public final class EndReport implements AutoCloseable {
         }
     }
 
-    /** Asks for the group as it is. To be called again and again, like {@link #send()}. */
+    /** Asks for the group as it is. To be called again and again, like {@link #send}. */
     public void ask() {
         send(ClientFrame.newBuilder().setGroup(GroupRequest.newBuilder().setGroup(group)));
     }
 
-    /** Tells it. To be called again and again: who leads may change, and only the leader answers. Doesn't wait. */
-    public void send() {
+    /**
+     * Sends the report without waiting. Call it repeatedly, because only the leader responds, and the leader may change.
+     *
+     * @param downMs how long ago the broker exited or began to hang
+     */
+    public void send(long downMs) {
         synchronized (this) {
             reported = true;
+            downSinceMs = Clock.monotonicMs() - downMs;
         }
         send(ClientFrame.newBuilder()
                 .setBrokerEnded(BrokerEndedRequest.newBuilder()
                         .setGroup(group)
                         .setBrokerId(will.brokerId())
-                        .setMasterEpoch(will.masterEpoch())));
+                        .setMasterEpoch(will.masterEpoch())
+                        .setDownMs(downMs)));
     }
 
     /** Has the leader pass these calls to the {@link #successor}. It is tried once, because clients also have their timeouts. */
@@ -159,7 +166,7 @@ public final class EndReport implements AutoCloseable {
     private void onResponse(GroupReply reply) {
         take(reply);
         if (takeRepeat()) {
-            send();
+            send(downMs());
         }
     }
 
@@ -183,5 +190,9 @@ public final class EndReport implements AutoCloseable {
     @Override
     public void close() {
         controllers.unregister(requestId);
+    }
+
+    private synchronized long downMs() {
+        return Clock.monotonicMs() - downSinceMs;
     }
 }

@@ -23,6 +23,8 @@ public final class StandstillWatch implements Runnable {
     private final Consumer<LastWill> whenReplaced;
     private final Consumer<String> log;
     private final Standstill standstill;
+    private long lastBeats = -1;
+    private long lastBeatNanos;
     private volatile Optional<String> successorAtKill = Optional.empty();
 
     /**
@@ -62,6 +64,10 @@ public final class StandstillWatch implements Runnable {
                 Thread.sleep(Standstill.LOOK_MS);
                 LastWill now = will.get();
                 long beats = pulse.beats();
+                if (beats != lastBeats) {
+                    lastBeats = beats;
+                    lastBeatNanos = System.nanoTime();
+                }
                 // A broker that stays frozen after it was replaced is handled only once.
                 if (standstill.look(Clock.msSince(originNanos), beats)
                         && beats != handledBeats
@@ -132,7 +138,7 @@ public final class StandstillWatch implements Runnable {
         if (pulse.revokedEpoch() < master.masterEpoch()) {
             report.ask();
         } else {
-            report.send();
+            report.send(Clock.msSince(lastBeatNanos));
         }
     }
 

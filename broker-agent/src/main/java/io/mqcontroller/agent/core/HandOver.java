@@ -55,6 +55,7 @@ final class HandOver implements AgentTask {
 
     private int epoch = SharedState.NO_EPOCH;
     private long deadlineMs;
+    private long pausedAtMs;
     private long pollDueMs;
 
     private enum Phase {
@@ -180,6 +181,7 @@ final class HandOver implements AgentTask {
 
     private void pause() {
         phase = Phase.PAUSING;
+        pausedAtMs = shared.nowMs;
         deadlineMs = shared.nowMs + (shared.stopRequested ? STOP_PAUSE_MS : order.limitMs());
         shared.actions.add(new AgentAction.PauseWrites(order.number()));
         shared.actions.note(
@@ -287,14 +289,15 @@ final class HandOver implements AgentTask {
     private void give() {
         phase = Phase.GIVEN;
         shared.heirEpoch = epoch;
+        long pausedMs = Math.max(1, shared.nowMs - pausedAtMs);
         if (shared.stopRequested) {
             // Shutdown fences the broker in this step.
             boolean named = !guessed && obstacle().isEmpty() && targetHasEverything();
-            shared.handOver = new HandOverReport(order.number(), 0, "", false, named ? order.to() : 0);
+            shared.handOver = new HandOverReport(order.number(), 0, "", false, named ? order.to() : 0, pausedMs);
             return;
         }
         shared.resignedEpoch = epoch;
-        shared.handOver = new HandOverReport(order.number(), order.to(), "");
+        shared.handOver = new HandOverReport(order.number(), order.to(), "", false, 0, pausedMs);
         roles.leaveRole("switches over to replica " + order.to() + ", which has everything");
         shared.actions.add(new AgentAction.ResumeWrites());
         heartbeats.soon();

@@ -194,7 +194,7 @@ final class Heartbeats implements AgentTask {
         boolean named = resigns && shared.heirEpoch == shared.resignedEpoch;
         return named
                 ? known
-                : new HandOverReport(known.order(), 0, known.failed(), shared.stopRequested && shared.isMaster(), 0);
+                : new HandOverReport(known.order(), 0, known.failed(), shared.stopRequested && shared.isMaster(), 0, 0);
     }
 
     private HeartbeatStatus status() {

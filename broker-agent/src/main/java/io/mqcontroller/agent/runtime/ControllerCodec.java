@@ -210,6 +210,7 @@ public final class ControllerCodec {
                         .setTo(heartbeat.handOver().to())
                         .setSeeksSuccessor(heartbeat.handOver().seeksSuccessor())
                         .setSuccessor(heartbeat.handOver().successor())
+                        .setPausedMs(heartbeat.handOver().pausedMs())
                         .setFailed(heartbeat.handOver().failed()))
                 .setRegisteredMs(heartbeat.registeredMs())
                 .setMasterGone(heartbeat.masterGone())

@@ -49,7 +49,7 @@ class ControllerKeepAliveTest {
     private static void reportUntilAnswered(LastWill will, ControllerLinks links) throws InterruptedException {
         try (EndReport report = new EndReport(will, links)) {
             while (!report.isAnswered()) {
-                report.send();
+                report.send(0);
                 report.awaitChange(20);
             }
         }

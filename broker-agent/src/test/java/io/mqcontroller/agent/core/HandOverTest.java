@@ -61,7 +61,9 @@ class HandOverTest {
         ControllerRequest.Heartbeat heartbeat = agent.request(ControllerRequest.Heartbeat.class);
         assertTrue(heartbeat.resigns());
         assertEquals(5, heartbeat.roleEpoch());
-        assertEquals(new HandOverReport(9, 2, ""), heartbeat.handOver());
+        long pausedMs = heartbeat.handOver().pausedMs();
+        assertTrue(pausedMs > 0);
+        assertEquals(new HandOverReport(9, 2, "", false, 0, pausedMs), heartbeat.handOver());
         agent.push(view(2, 6, 9, 2));
         assertTrue(agent.indexOf(AgentAction.AnnounceMaster.class) < agent.indexOf(AgentAction.BecomeSlave.class));
         assertTrue(agent.did(AgentAction.BecomeSlave.class));

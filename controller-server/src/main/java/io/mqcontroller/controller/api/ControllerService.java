@@ -18,6 +18,7 @@ import io.mqcontroller.proto.controller.StartingBroker;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
 
@@ -169,7 +170,12 @@ public interface ControllerService {
     record ReplicaRef(GroupRef group, BrokerId id) {}
 
     /** @param masterEpoch under which it was master */
-    record BrokerEnded(GroupKey group, BrokerId id, int masterEpoch) {}
+    record BrokerEnded(GroupKey group, BrokerId id, int masterEpoch, OptionalLong downMs) {
+        /** The report of an older companion, which does not say how long the broker has been down. */
+        public BrokerEnded(GroupKey group, BrokerId id, int masterEpoch) {
+            this(group, id, masterEpoch, OptionalLong.empty());
+        }
+    }
 
     /** Describes a broker that is loading its store. */
     record BrokerStarting(GroupKey group, StartingBroker report) {}

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param failed why that order was given up, beginning with the reason by name; empty: it was not
  * @param seeksSuccessor whether the master is about to stop, and asks which slave should succeed it
  * @param successor in place of {@code to}, from a master that stops and so cannot take the role back
+ * @param pausedMs how long the resigning master had paused its writes; 0 if that is not known
  */
 public record HandOverReport(
         boolean known,
@@ -20,7 +21,8 @@ public record HandOverReport(
         Optional<BrokerId> to,
         String failed,
         boolean seeksSuccessor,
-        Optional<BrokerId> successor) {
+        Optional<BrokerId> successor,
+        long pausedMs) {
     /** The report of an agent that can't hand over. */
     public static final HandOverReport NONE = new HandOverReport(false, 0, Optional.empty(), "");
 
@@ -31,6 +33,6 @@ public record HandOverReport(
 
     /** The report of an agent that is not stopping. */
     public HandOverReport(boolean known, long order, Optional<BrokerId> to, String failed) {
-        this(known, order, to, failed, false, Optional.empty());
+        this(known, order, to, failed, false, Optional.empty(), 0);
     }
 }

@@ -41,6 +41,13 @@ public final class ElectionCauses {
                         : new Cause(before.sinceMs(), before.detectionMs(), group, live));
     }
 
+    /** The time of the master's failure is known, so the detection counts from it instead of from the last heartbeat. */
+    public void masterFailed(BrokerGroup group, LivenessView live, long failedAtMs, long nowMs) {
+        Cause before = open.get(group.key());
+        long sinceMs = before == null ? nowMs : before.sinceMs();
+        open.put(group.key(), new Cause(sinceMs, OptionalLong.of(Math.max(0, sinceMs - failedAtMs)), group, live));
+    }
+
     private static OptionalLong detectionMs(BrokerGroup group, LivenessView live) {
         return group.master().map(live::of).filter(master -> !master.alive() && master.silentMs() >= 0).stream()
                 .mapToLong(ReplicaReport::silentMs)

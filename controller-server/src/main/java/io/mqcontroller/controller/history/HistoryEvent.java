@@ -116,8 +116,8 @@ public record HistoryEvent(
      *
      * @param inputs data of each replica on which it was decided
      * @param durationMs from the moment in which the leader found the election necessary until it was committed
-     * @param detectionMs from the old master's last heartbeat until that moment
-     * @param writesPausedMs from the old master's last report that it accepts writes until the new master's first
+     * @param detectionMs from the old master's failure until that moment; from its last heartbeat if no companion has reported it
+     * @param writesPausedMs from the end of the old master's writes until the new master reports that it accepts writes
      * @param failedSends that the brokers saw fail around the election
      */
     public record Decided(

@@ -353,6 +353,25 @@ public final class Elections implements LeaderTask {
         state.writableAtMs = atMs;
     }
 
+    /** The master accepted writes until this time. Its heartbeats alone would date that up to one interval too early. */
+    void onWritesEnded(BrokerGroup group, long atMs) {
+        GroupSoftState state = softState(group.key());
+        if (state.writableEpoch == group.masterEpoch()) {
+            state.writableAtMs = atMs;
+        }
+    }
+
+    /** The master's companion has reported that it exited or began to hang at this time. */
+    void onMasterDown(BrokerGroup group, long atMs) {
+        LivenessView live = viewOf(group);
+        long heardAtMs = clock.nowMs() - live.of(group.master().orElseThrow()).silentMs();
+        // If its last heartbeat said that it accepts no writes, the pause began before the failure.
+        if (softState(group.key()).writableAtMs >= heardAtMs) {
+            onWritesEnded(group, atMs);
+        }
+        causes.masterFailed(group, live, atMs, clock.nowMs());
+    }
+
     /** Why {@link #decide} has returned nothing, in words for an operator. */
     String whyUndecided(BrokerGroup group) {
         if (softState(group.key()).isDisputed(group)) {

@@ -68,6 +68,7 @@ public final class EndedBrokers {
         elections.mayBeNeeded(group.key());
         if (!leases.table().isGivenBack(group)) {
             leases.table().giveBack(group);
+            ended.downMs().ifPresent(downMs -> elections.onMasterDown(group, clock.nowMs() - downMs));
             observer.onLeaseGivenBack(group.key());
             LOG.info(
                     "event=master_ended group={} broker={} masterEpoch={}",

@@ -21,7 +21,7 @@ public final class GroupSoftState {
 
     /** When a master was elected last. */
     long electedAtMs = NEVER;
-    /** When a master last reported that it accepts writes. */
+    /** The latest time at which a master is known to have accepted writes. */
     long writableAtMs = NEVER;
     /** The masterEpoch of that report. */
     int writableEpoch;

@@ -43,6 +43,10 @@ public final class LeaseGrants {
                 && heartbeat.roleEpoch() == group.masterEpoch()
                 && !leases.table().isGivenBack(group)) {
             leases.table().giveBack(group);
+            if (heartbeat.handOver().pausedMs() > 0) {
+                elections.onWritesEnded(
+                        group, clock.nowMs() - heartbeat.handOver().pausedMs());
+            }
             heartbeat.handOver().to().ifPresent(heir -> elections
                     .softState(group.key())
                     .handsOver(group, heir));

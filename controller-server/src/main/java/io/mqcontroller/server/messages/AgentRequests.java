@@ -60,6 +60,7 @@ import io.mqcontroller.wire.UnfitnessReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -227,7 +228,10 @@ public final class AgentRequests {
         return new BrokerEnded(
                 group(request.getGroup()),
                 id("broker_id", request.getBrokerId()),
-                atLeast(0, "master_epoch", request.getMasterEpoch()));
+                atLeast(0, "master_epoch", request.getMasterEpoch()),
+                request.hasDownMs() && request.getDownMs() >= 0
+                        ? OptionalLong.of(request.getDownMs())
+                        : OptionalLong.empty());
     }
 
     public BrokerStarting brokerStarting(StartingBroker report) throws BadRequestException {
@@ -395,7 +399,8 @@ public final class AgentRequests {
                         report.getTo() > 0 ? Optional.of(new BrokerId(report.getTo())) : Optional.empty(),
                         cut(report.getFailed()),
                         report.getSeeksSuccessor(),
-                        report.getSuccessor() > 0 ? Optional.of(new BrokerId(report.getSuccessor())) : Optional.empty())
+                        report.getSuccessor() > 0 ? Optional.of(new BrokerId(report.getSuccessor())) : Optional.empty(),
+                        Math.max(0, report.getPausedMs()))
                 : HandOverReport.NONE;
     }
 

@@ -188,11 +188,11 @@ class DrainTest {
     void aDrainedReplicaDoesNotSucceedAStoppingMaster() {
         Agent master = group("g", 3).get(0);
         drain("g", 2, true).value();
-        master.handOver = new HandOverReport(true, 0, Optional.empty(), "", true, Optional.empty());
+        master.handOver = new HandOverReport(true, 0, Optional.empty(), "", true, Optional.empty(), 0);
         assertEquals(
                 new BrokerId(3), master.beat().value().handOver().orElseThrow().to());
         master.resigns = true;
-        master.handOver = new HandOverReport(true, 0, Optional.empty(), "", false, Optional.of(new BrokerId(2)));
+        master.handOver = new HandOverReport(true, 0, Optional.empty(), "", false, Optional.of(new BrokerId(2)), 0);
         master.beat();
         isMaster("g", 3);
     }

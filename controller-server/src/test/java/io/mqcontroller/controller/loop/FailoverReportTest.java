@@ -4,14 +4,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.ControllerService;
+import io.mqcontroller.controller.api.HandOverReport;
+import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.controller.history.HistoryEvent;
 import io.mqcontroller.controller.history.HistoryEvent.Kind;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.proto.controller.AgentStatus;
+import io.mqcontroller.proto.controller.Event;
+import io.mqcontroller.proto.controller.EventsRequest;
+import io.mqcontroller.server.messages.EventAnswers;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the times and causes that operators see after a failover. Time is virtual. */
 class FailoverReportTest {
@@ -38,6 +46,63 @@ class FailoverReportTest {
         assertEquals(OptionalLong.of(2_000), times.detectionMs());
         assertEquals(OptionalLong.of(250), times.durationMs());
         assertEquals(OptionalLong.of(3_500), times.writesPausedMs());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 400})
+    void theDurationsBeginAtAReportedExitOrHangAndNotAtTheLastHeartbeat(long downMs) {
+        one.beat();
+        one.freeze();
+        agents.pass(750);
+        h.ask(
+                RequestHandler::brokerEnded,
+                new ControllerService.BrokerEnded(CoreHarness.key("g"), one.id(), 1, OptionalLong.of(downMs)));
+        h.settle();
+        two.beat();
+        HistoryEvent.Decided times = election().decision().orElseThrow();
+        assertEquals(OptionalLong.of(downMs), times.detectionMs());
+        assertEquals(OptionalLong.of(downMs), times.writesPausedMs());
+    }
+
+    @Test
+    void thePauseOfAMasterThatWasFencedBeginsBeforeItsExit() {
+        one.beat();
+        one.fenced = true;
+        agents.pass(500);
+        one.beat();
+        one.freeze();
+        h.ask(
+                RequestHandler::brokerEnded,
+                new ControllerService.BrokerEnded(CoreHarness.key("g"), one.id(), 1, OptionalLong.of(0)));
+        h.settle();
+        two.beat();
+        assertEquals(OptionalLong.of(500), election().decision().orElseThrow().writesPausedMs());
+    }
+
+    @Test
+    void thePauseOfASwitchoverBeginsWhenTheMasterPaused() {
+        one.beat();
+        one.freeze();
+        agents.pass(750);
+        one.resigns = true;
+        one.handOver = new HandOverReport(true, 1, Optional.of(two.id()), "", false, Optional.empty(), 40);
+        one.beat();
+        h.settle();
+        two.beat();
+        assertEquals(OptionalLong.of(40), election().decision().orElseThrow().writesPausedMs());
+    }
+
+    @Test
+    void anEventGetsItsAddressesOnlyInAReply() {
+        agents.pass(2_000);
+        EventHistory.Seen seen = new EventHistory.Seen(election(), 1);
+        Event sent = EventAnswers.of(
+                        List.of(seen),
+                        EventsRequest.getDefaultInstance(),
+                        h.core.view().metadata())
+                .getEvents(0);
+        assertEquals(Map.of(1L, one.broker.address, 2L, two.broker.address), sent.getAddressesMap());
+        assertEquals(sent.toBuilder().clearAddresses().build(), EventAnswers.of(seen));
     }
 
     @Test

@@ -226,7 +226,7 @@ class SwitchOverTest {
     private void stopsFor(long successor) {
         master.resigns = true;
         master.handOver =
-                new HandOverReport(true, 0, Optional.empty(), "", false, Optional.of(new BrokerId(successor)));
+                new HandOverReport(true, 0, Optional.empty(), "", false, Optional.of(new BrokerId(successor)), 0);
         master.beat();
     }
 
@@ -237,7 +237,7 @@ class SwitchOverTest {
         members.get(1).broker.priority = 5;
         members.get(2).broker.priority = 1;
         members.forEach(Agent::beat);
-        master.handOver = new HandOverReport(true, 0, Optional.empty(), "", true, Optional.empty());
+        master.handOver = new HandOverReport(true, 0, Optional.empty(), "", true, Optional.empty(), 0);
         assertEquals(HandOverOrder.forStop(new BrokerId(3)), ordered());
         stopsFor(3);
         isMaster(3);

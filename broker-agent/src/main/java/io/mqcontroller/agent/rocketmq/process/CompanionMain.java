@@ -124,7 +124,7 @@ public final class CompanionMain {
         long relayMs = will.port().relayMs();
         Optional<String> master = Optional.empty();
         try (EndReport report = new EndReport(will, controllers)) {
-            report.send(); // first, for the election waits for it
+            report.send(Clock.msSince(beganNanos)); // first, for the election waits for it
             say("broker " + will.brokerId() + " of " + will.brokerName() + ", master under epoch " + will.masterEpoch()
                     + ", has ended");
             tellRoleIsOver(will);
@@ -158,7 +158,7 @@ public final class CompanionMain {
                 boolean urgent = master.isEmpty() && Clock.msSince(beganNanos) < URGENT_MS;
                 if (Clock.msSince(reportedNanos) >= (urgent ? TURN_MS : LOOK_AGAIN_MS)) {
                     reportedNanos = System.nanoTime();
-                    report.send();
+                    report.send(Clock.msSince(beganNanos));
                 }
                 ports.work(master.isEmpty() && successorLikely ? ELECTION_TURN_MS : TURN_MS);
             }

@@ -90,7 +90,7 @@ function warningsOf({ pause, phase }, more) {
 export class Detail {
   #model;
   #panel = byId('group');
-  #timeline = new Timeline(byId('group-events'), { namesGroups: false });
+  #timeline;
   #actions;
   #leave;
   #key = null;
@@ -105,6 +105,7 @@ export class Detail {
   /** @param leave goes back to the list, which closes it */
   constructor(model, actions, leave) {
     this.#model = model;
+    this.#timeline = new Timeline(byId('group-events'), model, { namesGroups: false });
     this.#actions = actions;
     this.#leave = leave;
   }

@@ -30,6 +30,14 @@ export function time(ms) {
   return sameDay ? at.toLocaleTimeString('sv') : at.toLocaleString('sv');
 }
 
+/** A time with the browser's offset from UTC, so that it can be compared with logs. */
+export function zonedTime(ms) {
+  if (ms === 0) return time(ms);
+  const minutes = -new Date(ms).getTimezoneOffset();
+  const offset = new Date(Math.abs(minutes) * 60_000).toISOString().slice(11, 16);
+  return `${time(ms)} ${minutes < 0 ? '-' : '+'}${offset}`;
+}
+
 const PHASES = { adding: 'phase.adding', serving: 'phase.serving', retiring: 'phase.retiring', retired: 'phase.retired' };
 
 /** Where a group stands between its addition and its retirement. */

@@ -54,7 +54,7 @@ function fill(row, group) {
     element('span', { role: 'gridcell', class: 'chips', 'aria-label': `SyncStateSet ${set(group.syncStateSet)}` },
       ...group.replicas.map((replica) => chip(replica, group))),
     element('span', { role: 'gridcell', class: 'number' }, `${group.syncStateSetEpoch}`),
-    element('span', { role: 'gridcell', class: 'number', 'data-label': text('groups.lag') }, group.furthest ? lag(group.furthest) : ''));
+    element('span', { role: 'gridcell', class: 'number', 'data-label': text('groups.lag') }, group.furthest ? lag(group.furthest) || '0' : ''));
 }
 
 /** The list: only the rows that can be seen are elements, so ten thousand groups cost as much as twenty. */

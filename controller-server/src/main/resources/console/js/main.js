@@ -29,7 +29,7 @@ const machines = new Machines(model, actions, toList);
 const groups = new Groups(model, toGroup, () => {
   if (viewAt(window.location.hash)?.view === 'groups') replaceAddress(groups.address);
 });
-const timeline = new Timeline(byId('events'), { namesGroups: true });
+const timeline = new Timeline(byId('events'), model, { namesGroups: true });
 const charts = new Charts();
 
 /** Also a tab that nobody looks at says that something is wrong. */
@@ -95,6 +95,7 @@ model.addEventListener('nodes', () => {
   detail.show();
 });
 model.addEventListener('history', (event) => timeline.add(event.detail));
+model.addEventListener('groups', (event) => timeline.rename(model.history, event.detail));
 model.addEventListener('amended', (event) => timeline.amend(event.detail));
 model.addEventListener('samples', () => charts.update());
 

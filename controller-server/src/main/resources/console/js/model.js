@@ -25,6 +25,13 @@ const SEVERITIES = Object.keys(STATES);
 /** The machine that a replica is on: the host part of its address. */
 export const hostOf = (replica) => replica.address.slice(0, replica.address.lastIndexOf(':'));
 
+/** Names a replica by its host, with the port if the group has several there; undefined if the group or the replica is gone. */
+export function nameOf(group, id) {
+  const replica = group?.replicas.find((each) => each.id === id);
+  if (!replica) return undefined;
+  return group.replicas.filter((each) => hostOf(each) === hostOf(replica)).length > 1 ? replica.address : hostOf(replica);
+}
+
 /** Nobody takes its writes, and it had a master. */
 export const lacksMaster = (group) => group.state === 'none' || group.state === 'dead';
 
@@ -51,8 +58,9 @@ function stateOf(group) {
   if (replicas.get(group.master)?.alive === false) return 'dead';
   // The worst problem brings its state along. An open loss is known without a leader too.
   const found = SEVERITIES.find((state) => state === group.problem?.state || (state === 'lost' && group.lost));
-  if (found) return found;
-  if (group.replicas.some((replica) => replica.alive === false || replica.lagMs || replica.lagBytes)) return 'behind';
+  if (found && found !== 'behind') return found;
+  if (group.replicas.some((replica) => replica.alive === false)) return 'degraded';
+  if (found || group.replicas.some((replica) => replica.lagMs || replica.lagBytes)) return 'behind';
   return group.replicas.some((replica) => replica.alive === null) ? 'unknown' : 'ok';
 }
 

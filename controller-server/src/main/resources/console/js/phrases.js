@@ -29,7 +29,7 @@ export const PHRASES = {
     "dismiss loss {loss} of replica {id}": "忽略副本 {id} 的丢失记录 {loss}",
     "elect the best replica": "将最合适的副本选为 Master",
     "elect {id}": "将副本 {id} 选为 Master",
-    "switch over to {id}": "切换到副本 {id}",
+    "switch over to {id}": "计划内切换到副本 {id}",
     "drain replica {id}": "排空副本 {id}",
     "drain machine {host}": "排空机器 {host}",
     "undrain replica {id}": "取消排空副本 {id}",

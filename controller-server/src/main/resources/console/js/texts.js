@@ -45,7 +45,7 @@ export const TEXTS = {
   "nodes.unknown-why": { "en": "Only the leader knows this controller's state.", "zh": "只有 Leader 知道该 Controller 的状态。" },
   "nodes.no-leader": {
     "en": "The controllers have no leader, so no failover is possible. Check that a majority of the controllers is running.",
-    "zh": "Controller 集群没有 Leader，无法进行主从切换。请确认多数 Controller 正在运行。"
+    "zh": "Controller 集群没有 Leader，无法进行故障转移。请确认多数 Controller 正在运行。"
   },
   "nodes.outside": {
     "en": "This controller, {self}, is not a member of the cluster, so its data may be out of date. Open the console of another controller.",
@@ -175,15 +175,15 @@ export const TEXTS = {
   "detail.zone": { "en": "Zone", "zh": "可用区" },
   "detail.flapping": {
     "en": "This group is flapping: it has lost its master {n} times in {window}.",
-    "zh": "该组切换频繁：{window}内 {n} 次失去 Master。"
+    "zh": "该组频繁发生故障转移：{window}内 {n} 次失去 Master。"
   },
   "detail.braked": {
     "en": "This group is flapping: it has lost its master {n} times in {window}. A master that is only late now gets {time} more. One that is proven dead is replaced at once.",
-    "zh": "该组切换频繁：{window}内 {n} 次失去 Master。对仅是心跳延迟的 Master 会多等待 {time}；确认宕机的 Master 仍会立即被替换。"
+    "zh": "该组频繁发生故障转移：{window}内 {n} 次失去 Master。对仅是心跳延迟的 Master 会多等待 {time}；确认宕机的 Master 仍会立即被替换。"
   },
   "detail.misspelt": { "en": "Check the broker.conf of replica {id}: {warning}", "zh": "请检查副本 {id} 的 broker.conf：{warning}" },
   "detail.lease": { "en": "Lease", "zh": "租约" },
-  "detail.lease-left": { "en": "expires in {time}; no other master is elected before then", "zh": "{time}后到期，到期前不会选出其他 Master" },
+  "detail.lease-left": { "en": "expires in {time}, unless a heartbeat renews it", "zh": "{time}后到期，每次心跳都会续期" },
   "detail.heartbeat": { "en": "Last heartbeat", "zh": "最近心跳" },
   "detail.ago": { "en": "{time} ago", "zh": "{time}前" },
   "detail.ago-through": { "en": "{time} ago, via {nodes}", "zh": "{time}前，经由 {nodes}" },
@@ -239,7 +239,7 @@ export const TEXTS = {
   "history.now": { "en": "now", "zh": "现在" },
   "sends.title": { "en": "Sends since {time}", "zh": "{time} 以来的发送" },
   "sends.most": { "en": "up to {rate} a second", "zh": "每秒最多 {rate} 条" },
-  "sends.legend": { "en": "red: failed; dashed: a new master", "zh": "红色：失败；虚线：主从切换" },
+  "sends.legend": { "en": "red: failed; dashed: a new master", "zh": "红色：失败；虚线：Master 变更" },
   "lags.title": { "en": "Lag, last 30 minutes", "zh": "延迟（最近 30 分钟）" },
   "lags.none": { "en": "none", "zh": "无" },
   "lags.most": { "en": "up to {lag}", "zh": "最多 {lag}" },
@@ -263,7 +263,7 @@ export const TEXTS = {
   },
   "places.paused": {
     "en": "This assumes automatic elections. A group whose elections are paused would not fail over.",
-    "zh": "以下假定自动选主正常进行。已暂停自动选主的组不会故障切换。"
+    "zh": "以下假定自动选主正常进行。已暂停自动选主的组不会进行故障转移。"
   },
   "places.nobody": { "en": "No broker runs on {name}.", "zh": "{name} 上没有 Broker。" },
   "places.holds": { "en": "{masters} {masters:master/masters} · {replicas} {replicas:replica/replicas}", "zh": "{masters} 个 Master · {replicas} 个副本" },
@@ -271,7 +271,7 @@ export const TEXTS = {
   "places.none-depends": { "en": "All groups would survive its failure.", "zh": "它宕机后所有组都能继续服务。" },
   "places.all-go-on": { "en": "All groups would remain available.", "zh": "所有组都能继续服务。" },
   "places.stopped": { "en": "{n} {n:group/groups} would stop accepting writes, because too few eligible replicas would remain:", "zh": "{n} 个组剩余的可用副本不足，将无法写入：" },
-  "places.moved": { "en": "{n} {n:group/groups} would fail over to another replica.", "zh": "{n} 个组将切换到其他副本。" },
+  "places.moved": { "en": "{n} {n:group/groups} would fail over to another replica.", "zh": "{n} 个组将故障转移到其他副本。" },
   "places.alone": { "en": "{n} {n:group/groups} would continue, but could not lose another replica:", "zh": "{n} 个组能继续服务，但不能再失去任何副本：" },
   "places.more": { "en": "and {n} more", "zh": "另有 {n} 个" },
 
@@ -281,12 +281,18 @@ export const TEXTS = {
   "events.title": { "en": "Events", "zh": "事件" },
   "events.of-group": { "en": "Events of this group", "zh": "该组的事件" },
   "events.leader": { "en": "{leader} became the leader, term {term}", "zh": "{leader} 成为 Controller Leader，任期 {term}" },
-  "events.no-master": { "en": "no master, epoch {epoch}", "zh": "无 Master，Epoch {epoch}" },
-  "events.master": {
-    "en": "master {before} → {after}, epoch {epoch}, set {set}",
-    "zh": "Master {before} → {after}，Epoch {epoch}，SyncStateSet {set}"
-  },
-  "events.set": { "en": "set {before} → {after}, set epoch {epoch}", "zh": "SyncStateSet {before} → {after}，Set Epoch {epoch}" },
+  "events.no-master": { "en": "the group has no master", "zh": "该组没有 Master" },
+  "events.master": { "en": "{who} is master", "zh": "{who} 成为 Master" },
+  "events.failed": { "en": "{who} failed; {result}", "zh": "{who} 发生故障；{result}" },
+  "events.restarted": { "en": "{who} restarted; {result}", "zh": "{who} 已重启；{result}" },
+  "events.lost-role": { "en": "{who} lost its role; {result}", "zh": "{who} 失去了角色；{result}" },
+  "events.removed": { "en": "{who} was removed; {result}", "zh": "{who} 被移除；{result}" },
+  "events.resigned": { "en": "{who} resigned; {result}", "zh": "{who} 主动卸任；{result}" },
+  "events.unfit": { "en": "{who} became unfit; {result}", "zh": "{who} 状态异常；{result}" },
+  "events.replaced": { "en": "{who} was replaced; {result}", "zh": "{who} 被替换；{result}" },
+  "events.left": { "en": "{who} left the SyncStateSet", "zh": "{who} 退出了 SyncStateSet" },
+  "events.joined": { "en": "{who} joined the SyncStateSet", "zh": "{who} 加入了 SyncStateSet" },
+  "events.same-set": { "en": "the SyncStateSet is unchanged", "zh": "SyncStateSet 没有变化" },
   "events.replicas-removed": { "en": "replicas removed", "zh": "删除了副本" },
   "events.group-removed": { "en": "group removed", "zh": "删除了组" },
   "events.replica": { "en": "replica {id}", "zh": "副本 {id}" },
@@ -358,14 +364,14 @@ export const TEXTS = {
   },
   "actions.elect-instead": { "en": "If you can restart a member of the SyncStateSet, do that instead.", "zh": "如果能恢复集合中的任一副本，请优先恢复它。" },
   "actions.wait-lease": {
-    "en": "The old master may accept writes until its lease expires. The election waits for that, at most {time}.",
-    "zh": "旧 Master 在租约内可能仍在接受写入：会等到租约结束，最多 {time}。"
+    "en": "The old master may accept writes until its lease expires. The election may wait for that, at most {time}.",
+    "zh": "旧 Master 在租约内可能仍在接受写入：选主可能要等到租约结束，最多 {time}。"
   },
   "actions.wait-none": {
     "en": "If the old master has no agent and is still running, partitioned from the controllers, the messages that it accepts will be lost.",
     "zh": "如果旧 Master 没有 Agent，且与 Controller 网络隔离后仍在运行，它在此期间接受的消息会丢失。"
   },
-  "actions.switch-over": { "en": "Switch over", "zh": "切换为 Master" },
+  "actions.switch-over": { "en": "Switch over", "zh": "计划内切换" },
   "actions.switch-over-who": { "en": "Make {who} the master?", "zh": "将 {who} 切换为 Master？" },
   "actions.switch-over-what": {
     "en": "Writes pause until this replica has caught up, and then resume on it. No message is lost. If it does not catch up in time, the current master continues.",
@@ -375,7 +381,7 @@ export const TEXTS = {
   "actions.drain-who": { "en": "Drain {who}?", "zh": "排空 {who}？" },
   "actions.drain-master": {
     "en": "The group switches over to another replica. Writes pause briefly, and no message is lost. If no replica can take over, this one remains the master.",
-    "zh": "该组会切换到其他副本：写入短暂停顿，不丢消息。如果没有副本能接管，它继续担任 Master。"
+    "zh": "该组会通过计划内切换改用其他副本：写入短暂停顿，不丢消息。如果没有副本能接管，它继续担任 Master。"
   },
   "actions.drain-until": {
     "en": "A drained replica becomes master only if no other replica is eligible.",
@@ -398,11 +404,11 @@ export const TEXTS = {
   },
   "actions.drain-one-master": {
     "en": "1 replica is a master. Its group switches over: writes pause briefly, and no message is lost. The drain continues if you close this page.",
-    "zh": "其中 1 个是 Master，该组会进行主从切换：写入短暂停顿，不丢消息。关闭本页面后仍会继续。"
+    "zh": "其中 1 个是 Master，该组会进行计划内切换：写入短暂停顿，不丢消息。关闭本页面后仍会继续。"
   },
   "actions.drain-masters": {
     "en": "{n} replicas are masters. Their groups switch over one at a time: writes pause briefly, and no message is lost. The drain continues if you close this page.",
-    "zh": "其中 {n} 个是 Master，各组会逐个进行主从切换：写入短暂停顿，不丢消息。关闭本页面后仍会继续。"
+    "zh": "其中 {n} 个是 Master，各组会逐个进行计划内切换：写入短暂停顿，不丢消息。关闭本页面后仍会继续。"
   },
   "actions.stuck": {
     "en": "No replica on another machine can take over now: {names}. The master of each stays on this machine until a replica can.",

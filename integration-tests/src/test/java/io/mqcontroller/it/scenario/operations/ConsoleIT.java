@@ -157,7 +157,7 @@ class ConsoleIT {
                     () -> browser.text("#events"),
                     events -> events.contains(leader.id() + " served a request: drain machine 127.0.0.1")
                             && events.contains("operator request from 127.0.0.1:")
-                            && events.contains("replica 2 drained"));
+                            && events.contains(group.broker(2).address() + " drained"));
             group.broker(1).die();
             group.broker(2).die();
             findAndOpen(group.name());
@@ -436,7 +436,7 @@ class ConsoleIT {
             findAndOpen(group.name());
             browser.click("[data-action=drain-1]");
             browser.click("dialog[open] button.main");
-            await("the timeline", () -> browser.text("#group-events"), events -> events.contains("replica 1 drained"));
+            await("the timeline", () -> browser.text("#group-events"), events -> events.contains("127.0.0.1 drained"));
             browser.press("Escape");
         }
     }

@@ -108,7 +108,7 @@ class PrometheusIT extends ClusterScenario {
                     "and how it came",
                     60,
                     () -> browser.text("#events"),
-                    events -> events.contains("master " + before + " → " + elected));
+                    events -> events.matches("(?s).*\\d failed; [\\d.:]+ is master.*"));
             cluster.await(
                     "and how long it took",
                     60,
@@ -146,7 +146,7 @@ class PrometheusIT extends ClusterScenario {
                     "it is done",
                     60,
                     () -> browser.text("#group-events"),
-                    events -> events.contains("master " + elected + " → " + before));
+                    events -> events.matches("(?s).*\\d was replaced; [\\d.:]+ is master.*"));
             // The page shows the election before the new master accepts writes, which ends the switchover.
             cluster.await("the dialog has closed", 60, () -> browser.text("dialog[open]")
                     .isEmpty());

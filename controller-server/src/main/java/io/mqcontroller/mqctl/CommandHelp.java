@@ -2,10 +2,7 @@ package io.mqcontroller.mqctl;
 
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Ansi.Text;
 import picocli.CommandLine.Model.ArgSpec;
@@ -17,8 +14,32 @@ final class CommandHelp extends Help {
     static final String GLOBAL_OPTIONS = "Global options:";
     static final String EXAMPLES = "Examples:";
 
-    private static final Set<String> EVERYDAY =
-            Set.of("status", "health", "doctor", "group", "drain", "undrain", "roll", "events", "watch", "help");
+    private static final String TASKS =
+            """
+
+            See what is happening:
+              mqctl status                        controllers, masters and slaves
+              mqctl events --since 1h             failovers and other changes
+              mqctl watch                         problems and events, live
+
+            Find and fix a problem:
+              mqctl doctor                        check everything, and suggest fixes
+              mqctl group describe broker-a       explain a group's problem
+              mqctl group elect broker-a --dry-run
+                                                  preview the election of a master
+
+            Maintain machines without losing messages:
+              mqctl group switchover broker-a     move the master to a slave
+              mqctl drain --machine 10.0.0.5      move all masters off a machine
+              mqctl undrain --machine 10.0.0.5    let it have masters again
+
+            Connect:
+              mqctl context add prod --endpoints 10.0.0.1:9877
+                                                  save the cluster for later commands
+
+            "mqctl help COMMAND" explains a command.
+            "mqctl help --all" lists all commands, global options and exit codes.
+            """;
 
     private static final String CHOICE_OF_CHECK =
             """
@@ -31,10 +52,17 @@ final class CommandHelp extends Help {
             """;
 
     private final CommandSpec spec;
+    private final boolean all;
 
-    CommandHelp(CommandSpec spec, ColorScheme colours) {
+    /** @param all whether the help of {@code mqctl} itself lists everything, instead of the most common tasks */
+    CommandHelp(CommandSpec spec, ColorScheme colours, boolean all) {
         super(spec, colours);
         this.spec = spec;
+        this.all = all;
+    }
+
+    private boolean showsTasks() {
+        return isRoot() && !all;
     }
 
     private boolean isRoot() {
@@ -63,15 +91,14 @@ final class CommandHelp extends Help {
         if (!isRoot()) {
             return super.commandList();
         }
-        Map<String, Help> everyday = new LinkedHashMap<>();
-        Map<String, Help> advanced = new LinkedHashMap<>();
-        subcommands().forEach((name, help) -> (EVERYDAY.contains(name) ? everyday : advanced).put(name, help));
-        return "\nEveryday commands:\n" + commandList(everyday) + "\nAdvanced commands:\n" + commandList(advanced)
-                + "\n" + CHOICE_OF_CHECK;
+        return all ? "\nCommands:\n" + super.commandList() + "\n" + CHOICE_OF_CHECK : TASKS;
     }
 
     @Override
     public String optionList() {
+        if (showsTasks()) {
+            return "";
+        }
         String own = optionListExcludingGroups(ownOptions(spec));
         if (isRoot()) {
             return "\n" + GLOBAL_OPTIONS + "\n" + own;
@@ -89,6 +116,9 @@ final class CommandHelp extends Help {
 
     @Override
     public String footer(Object... parameters) {
+        if (showsTasks()) {
+            return "";
+        }
         String footer = super.footer(parameters);
         List<String> examples = Examples.of(spec.qualifiedName());
         return examples.isEmpty() ? footer : "\n" + EXAMPLES + "\n  " + String.join("\n  ", examples) + "\n" + footer;

@@ -6,12 +6,13 @@ import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code mqctl help COMMAND}: the same text as {@code mqctl COMMAND --help}. */
-@Command(name = "help", description = "Lists all commands, or explains one command.")
+@Command(name = "help", description = "Shows the most common tasks, or explains one command.")
 final class HelpCommand extends SessionCommand {
 
     @Parameters(
@@ -19,6 +20,9 @@ final class HelpCommand extends SessionCommand {
             arity = "0..*",
             description = "The command to explain, for example: group list.")
     private List<String> path = List.of();
+
+    @Option(names = "--all", description = "List all commands, the global options and the exit codes.")
+    private boolean all;
 
     @Spec
     private CommandSpec spec;
@@ -35,6 +39,7 @@ final class HelpCommand extends SessionCommand {
             }
             command = below;
         }
+        command.setHelpFactory((shown, colours) -> new CommandHelp(shown, colours, all));
         session().printRaw(command.getUsageMessage());
         return ExitCode.OK.number();
     }

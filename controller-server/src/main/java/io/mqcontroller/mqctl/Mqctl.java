@@ -146,7 +146,7 @@ public final class Mqctl implements Runnable {
     static CommandLine commandLine(Session session) {
         return commandsFirst(new CommandLine(new Mqctl(session), SessionCommand.factory(session)))
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                .setHelpFactory(CommandHelp::new)
+                .setHelpFactory((command, colours) -> new CommandHelp(command, colours, false))
                 .setExecutionExceptionHandler((failure, command, parsed) -> onFailure(failure, command, session))
                 .setParameterExceptionHandler((wrong, given) -> onWrongUsage(wrong, session));
     }
@@ -200,6 +200,6 @@ public final class Mqctl implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "missing command; \"mqctl help\" lists all commands");
+        throw new ParameterException(spec.commandLine(), "missing command; \"mqctl help --all\" lists all commands");
     }
 }

@@ -47,19 +47,26 @@ class HelpTest {
     }
 
     @Test
-    void theEverydayCommandsComeFirstAndEachCommandIsListedOnce() {
+    void theFirstHelpIsAScreenOfExamplesThatAreRight() {
         CommandLine root = root();
-        String[] parts = root.getUsageMessage().split("Everyday commands:|Advanced commands:|Which check to use:", -1);
+        List<String> lines = root.getUsageMessage().lines().toList();
+        List<String> examples =
+                lines.stream().filter(line -> line.startsWith("  mqctl ")).toList();
 
-        assertEquals(4, parts.length);
-        assertTrue(parts[1].contains("\n  doctor ") && parts[2].contains("\n  store "), root::getUsageMessage);
-        for (CommandLine command : root.getSubcommands().values()) {
-            String line = "\n  " + command.getCommandName() + " ";
-            assertEquals(
-                    !command.getCommandSpec().usageMessage().hidden(),
-                    parts[1].contains(line) != parts[2].contains(line),
-                    line);
-        }
+        assertEquals(10, examples.size());
+        assertTrue(lines.size() <= 30 && lines.stream().allMatch(line -> line.length() <= 80), root::getUsageMessage);
+        examples.forEach(line -> root.parseArgs(
+                line.substring("  mqctl ".length()).replaceAll("  .*", "").split(" ")));
+    }
+
+    @Test
+    void helpAllListsEveryCommandAndTheGlobalOptions() {
+        String help = InProcessMqctl.run("help", "--all").text();
+
+        assertTrue(help.contains("--endpoints=") && help.contains("Exit codes:"), help);
+        root().getSubcommands()
+                .forEach((name, command) -> assertEquals(
+                        !command.getCommandSpec().usageMessage().hidden(), help.contains("\n  " + name + " "), name));
     }
 
     @Test

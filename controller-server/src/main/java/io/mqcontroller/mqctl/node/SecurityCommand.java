@@ -31,7 +31,8 @@ import picocli.CommandLine.Parameters;
         name = "security",
         subcommands = {SecurityInitCommand.class, SecurityUpdateCommand.class, SecurityAddGroupCommand.class},
         description = {
-            "Shows the clients that sent unauthorized requests in the last ten minutes, and whether such"
+            "Secures a cluster with certificates and users, and shows unauthorized clients.",
+            "Without a command, shows the clients that sent unauthorized requests in the last ten minutes, and whether such"
                     + " requests are rejected.",
             "\"check\" exits with 1 if there was such a client: authenticationEnabled=true would reject it.",
             "\"check-tls\" exits with 1 if a broker or controller is connected without TLS:"

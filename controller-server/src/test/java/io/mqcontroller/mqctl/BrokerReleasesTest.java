@@ -83,7 +83,7 @@ class BrokerReleasesTest {
     @Test
     void doctorRepeatsTheWarningOnlyWhileAReplicaReportsIt() {
         ctl.run("doctor");
-        shows("to do brokers: C/a replica 2: " + WARNING);
+        shows("FAIL brokers: C/a replica 2: " + WARNING);
         warning = "";
         ctl.run("doctor");
         assertFalse(ctl.output().contains("brokers:"), ctl.output());

@@ -75,7 +75,7 @@ class ChecksTest {
     @Test
     void aClusterIsMeasuredByDecisionsThatChangeNothing() {
         int code = ctl.run("check", "perf", "--time", "10ms");
-        assertEquals(ctl.output().contains("to do") ? 1 : 0, code, ctl.errors());
+        assertEquals(ctl.output().contains("FAIL") ? 1 : 0, code, ctl.errors());
         assertTrue(ctl.output().contains("commit latency: p99 is"), ctl.output());
     }
 

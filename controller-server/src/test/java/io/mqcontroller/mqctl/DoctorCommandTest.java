@@ -43,7 +43,7 @@ class DoctorCommandTest {
             notListening.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             String address = "127.0.0.1:" + notListening.getLocalPort();
 
-            ctl.expect(1, "doctor --namesrv " + address, "to do  name servers: " + address + " does not respond");
+            ctl.expect(1, "doctor --namesrv " + address, "FAIL   name servers: " + address + " does not respond");
             assertFalse(ctl.output().contains("required by"), ctl.output());
             assertFalse(ctl.output().contains("certificates: name server"), ctl.output());
         }

@@ -140,7 +140,7 @@ class IncidentReportsTest {
         ctl.expect(
                 1,
                 "doctor",
-                "to do  controllers: 1 controller",
+                "FAIL   controllers: 1 controller",
                 "ok     leader, ",
                 "checks passed; --all",
                 "client pause: ");

@@ -169,7 +169,7 @@ class MqctlTest {
     void aContextStandsForItsEndpoints() {
         String endpoint = controller.endpoint().toString();
         assertEquals(0, run("context", "add", "first", "--endpoints", endpoint));
-        assertEquals("kept: first; first is current\n", out());
+        assertEquals("Saved the context first. The current context is first.\n", out());
         assertEquals(0, run("context", "add", "second", "--endpoints", "10.0.0.1:9877,10.0.0.2:9877"));
         out.reset();
         assertEquals(0, run("context", "list", "-o", "plain"));
@@ -185,7 +185,7 @@ class MqctlTest {
 
         out.reset();
         assertEquals(0, run("context", "remove", "first"));
-        assertEquals("forgotten: first; second is current\n", out());
+        assertEquals("Removed the context first. The current context is second.\n", out());
         assertEquals(2, run("context", "use", "first"));
         assertTrue(err().contains("its contexts are [second]"), err());
         assertEquals(2, run("context", "add", "a b", "--endpoints", endpoint));

@@ -32,7 +32,7 @@ public final class ContextCommand extends CommandGroup {
         session.print(new Report("ContextChange")
                 .field("file", session.contextsFile().toString())
                 .field("current", current)
-                .line(what + "; " + (current == null ? "no context is current" : current + " is current")));
+                .line(what + (current == null ? "No context is current." : "The current context is " + current + ".")));
         return ExitCode.OK.number();
     }
 
@@ -57,7 +57,7 @@ public final class ContextCommand extends CommandGroup {
             return done(
                     session(),
                     session().contexts().with(name, endpoints, session().loginOptions()),
-                    "kept: " + name);
+                    "Saved the context " + name + ". ");
         }
     }
 
@@ -69,7 +69,7 @@ public final class ContextCommand extends CommandGroup {
 
         @Override
         public Integer call() throws CallException {
-            return done(session(), session().contexts().using(name), "chosen: " + name);
+            return done(session(), session().contexts().using(name), "");
         }
     }
 
@@ -81,7 +81,7 @@ public final class ContextCommand extends CommandGroup {
 
         @Override
         public Integer call() throws CallException {
-            return done(session(), session().contexts().without(name), "forgotten: " + name);
+            return done(session(), session().contexts().without(name), "Removed the context " + name + ". ");
         }
     }
 

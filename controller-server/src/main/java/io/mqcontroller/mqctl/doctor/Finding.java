@@ -14,7 +14,7 @@ import java.util.Map;
  *
  * @param what was looked at
  * @param remedy what to do; empty: all is well
- * @param warning a risk that the operator may have accepted, so that it does not fail the check
+ * @param warning a risk that the operator may have accepted, so that it does not fail the check; without a remedy, a note
  */
 record Finding(String what, String found, String remedy, boolean warning) {
     static final int MAX_NAMED = 5;
@@ -34,6 +34,11 @@ record Finding(String what, String found, String remedy, boolean warning) {
         return new Finding(what, found, remedy, true);
     }
 
+    /** A limit that people should know of. Scripts see it as ok. */
+    static Finding note(String what, String found) {
+        return new Finding(what, found, "", true);
+    }
+
     /** Lists the first names, and counts the others. */
     static String some(List<String> names) {
         return names.size() <= MAX_NAMED
@@ -43,7 +48,7 @@ record Finding(String what, String found, String remedy, boolean warning) {
 
     /** The same finding, but a warning fails the check. */
     Finding strict() {
-        return new Finding(what, found, remedy);
+        return isWell() ? this : new Finding(what, found, remedy);
     }
 
     private boolean passes() {
@@ -57,6 +62,20 @@ record Finding(String what, String found, String remedy, boolean warning) {
 
     boolean isWell() {
         return remedy.isEmpty();
+    }
+
+    private String label() {
+        if (isWell()) {
+            return warning ? "note" : "ok";
+        }
+        return warning ? "warn" : "FAIL";
+    }
+
+    private Tone tone() {
+        if (isWell()) {
+            return warning ? Tone.NONE : Tone.GOOD;
+        }
+        return warning ? Tone.WARNING : Tone.BAD;
     }
 
     /** 0: all is well; 1: something is to do. */
@@ -88,12 +107,14 @@ record Finding(String what, String found, String remedy, boolean warning) {
                             "remedy",
                             finding.isWell() ? null : finding.remedy(),
                             "warning",
-                            finding.warning));
+                            finding.warning && !finding.isWell()));
                     report.line(
                             String.format(
                                     "%-5s  %s: %s",
-                                    state, LABELS.getOrDefault(finding.what(), finding.what()), finding.found()),
-                            finding.isWell() ? Tone.GOOD : Tone.WARNING);
+                                    finding.label(),
+                                    LABELS.getOrDefault(finding.what(), finding.what()),
+                                    finding.found()),
+                            finding.tone());
                     if (!finding.isWell()) {
                         report.line("       -> " + finding.remedy());
                     }

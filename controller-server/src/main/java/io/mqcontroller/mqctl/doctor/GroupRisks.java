@@ -165,10 +165,9 @@ final class GroupRisks {
         if (replicas.isEmpty() || replicas.stream().anyMatch(List::isEmpty)) {
             add(
                     group,
-                    new Finding(
+                    Finding.note(
                             "client pause",
-                            "not reported by every replica; without the agent, default clients pause for 30 s or more after a hang or a lost machine",
-                            ""));
+                            "not reported by every replica; without the agent, default clients pause for 30 s or more after a hang or a lost machine"));
             return;
         }
         boolean kills = replicas.stream().allMatch(means -> means.contains("killFrozenBroker"));
@@ -181,7 +180,7 @@ final class GroupRisks {
         add(
                 group,
                 kills
-                        ? new Finding("client pause", found, "")
+                        ? Finding.note("client pause", found)
                         : Finding.warn(
                                 "client pause",
                                 found,

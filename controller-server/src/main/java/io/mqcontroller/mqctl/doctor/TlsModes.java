@@ -103,7 +103,7 @@ final class TlsModes {
         }
         if (replication.stream().noneMatch(ReplicationLinks::canEncrypt)) {
             // The client ports' findings already warn of missing certificates.
-            findings.add(new Finding(WHAT, "replication is not encrypted; keep haListenPort on a trusted network", ""));
+            findings.add(Finding.note(WHAT, "replication is not encrypted; keep haListenPort on a trusted network"));
         } else if (!plaintext.isEmpty()) {
             findings.add(Finding.warn(WHAT, "replication is not encrypted to " + Finding.some(plaintext), ENCRYPTING));
         }

@@ -258,7 +258,8 @@ public final class Controllers {
     static String nobodyAnswers(Map<Endpoint, String> failures, boolean rejected) {
         return rejected
                 ? REJECTED + " (" + describe(failures) + ")"
-                : "no response from " + describe(failures) + "; check the address";
+                : "no response from " + describe(failures)
+                        + "; check the address, and that the controllers are running and not overloaded";
     }
 
     /**

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Finds the leader for one request: asks the known controllers, follows their hints, and repeats that while none leads. */
 final class LeaderSearch {
@@ -117,6 +118,16 @@ final class LeaderSearch {
     }
 
     private CallException failure() {
+        String unasked = controllers.known().stream()
+                .filter(endpoint -> !failures.containsKey(endpoint))
+                .map(Endpoint::toString)
+                .collect(Collectors.joining(", "));
+        if (!answered && !rejected && !unasked.isEmpty()) {
+            return new CallException(
+                    ExitCode.UNAVAILABLE,
+                    "no response from " + Controllers.describe(failures) + "; no time was left to try " + unasked
+                            + "; give a longer --timeout");
+        }
         if (!answered || rejected) {
             return new CallException(ExitCode.UNAVAILABLE, Controllers.nobodyAnswers(failures, rejected));
         }

@@ -16,7 +16,9 @@ final class NetworkFailure {
         String message = e.getMessage() == null ? "" : e.getMessage();
         if (e instanceof SocketTimeoutException) {
             return "timed out";
-        } else if (e instanceof EOFException) {
+        } else if (e instanceof EOFException
+                || message.startsWith("Broken pipe")
+                || message.startsWith("Connection reset")) {
             return "the peer closed the connection";
         } else if (e instanceof NoRouteToHostException) {
             return "no route to host";

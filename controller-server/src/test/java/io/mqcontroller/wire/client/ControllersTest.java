@@ -14,6 +14,9 @@ import io.mqcontroller.proto.controller.LeaderHint;
 import io.mqcontroller.proto.controller.OperatorRequest;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -33,6 +36,17 @@ class ControllersTest {
     @AfterEach
     void stop() {
         running.forEach(FakeController::close);
+    }
+
+    @Test
+    void aControllerThatUsesUpTheTimeoutIsNotBlamedOnItsAddress() throws IOException {
+        try (ServerSocket frozen = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Controllers controllers = new Controllers(
+                    List.of(new Endpoint("127.0.0.1", frozen.getLocalPort()), NOBODY), 300, "test", Login.PLAIN);
+            String message = assertThrows(CallException.class, () -> controllers.askLeader(false, QUESTION))
+                    .getMessage();
+            assertTrue(message.endsWith("no time was left to try 127.0.0.1:1; give a longer --timeout"), message);
+        }
     }
 
     @Test

@@ -48,7 +48,7 @@ class CertificateRenewalIT {
 
             String report = cluster.mqctl(1, "doctor").output();
             for (String holder : List.of("controller n0", "replica 1 of", "name server")) {
-                assertTrue(report.matches("(?s).*to do +certificates: " + holder + ".*"), report);
+                assertTrue(report.matches("(?s).*FAIL +certificates: " + holder + ".*"), report);
             }
 
             forEachServer(servers, "cp ../next/$each/cert.pem $each");

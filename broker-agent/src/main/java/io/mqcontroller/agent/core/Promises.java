@@ -130,7 +130,10 @@ final class Promises implements AgentTask {
         if (master != null
                 && given.removeIf(promise ->
                         promise.master == master && SafetyRules.ends(promise.masterEpoch, confirmed, knownEpoch))) {
-            shared.actions.note(Kind.STATE, "replica " + master + " has released this broker from its promise");
+            shared.actions.note(
+                    Kind.STATE,
+                    "the former master, replica " + master
+                            + ", has confirmed a newer epoch, so this broker need not wait for its lease to end");
         }
     }
 }

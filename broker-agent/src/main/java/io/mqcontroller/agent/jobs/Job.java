@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class Job {
     private final JobKind kind;
     private final FailureLog failures;
+    private final String part;
     private final FirstRetries retries = new FirstRetries();
     private Consumer<Throwable> failureListener = failure -> {};
     private @Nullable AsyncRound round;
@@ -54,11 +55,17 @@ public final class Job {
 
     /** @param subject continues the kind's activity in the log, as in "with 10.0.0.4:10911" */
     public Job(JobKind kind, String subject) {
+        this(kind, new FailureLog((kind.activity() + " " + subject).strip(), Scheduler.log()), "");
+    }
+
+    /** @param part names this job among those that share the log */
+    Job(JobKind kind, FailureLog failures, String part) {
         if (kind.periodMs() <= 0) {
             throw new IllegalArgumentException(kind + " has no period");
         }
         this.kind = kind;
-        failures = new FailureLog((kind.activity() + " " + subject).strip(), Scheduler.log());
+        this.failures = failures;
+        this.part = part;
     }
 
     /** @param listener is called after each failed round, before the next one; it must not block */
@@ -188,7 +195,7 @@ public final class Job {
 
     private long onSuccess(long pauseMs, long workNanos) {
         if (!ended) {
-            failures.onSuccess();
+            failures.onSuccess(part);
         }
         retries.onSuccess();
         return Math.max(pauseMs, TimeUnit.NANOSECONDS.toMillis(kind.restPerWork() * workNanos));
@@ -199,7 +206,7 @@ public final class Job {
                 thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
         failureListener.accept(failure);
         if (!ended) {
-            failures.onFailure(failure, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+            failures.onFailure(part, failure, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         }
         return retries.nextPauseMs(kind.periodMs());
     }

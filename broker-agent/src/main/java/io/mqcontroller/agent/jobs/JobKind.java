@@ -81,9 +81,8 @@ public enum JobKind implements Executor {
     SERVE_QUEUES(DISK, "a request for queues"),
 
     // Broker metadata.
-    /** The jobs of tables add the table's name to their activity. */
-    COPY_STORED_TABLE(DISK, 200, "the replication"),
-    COPY_MEMORY_TABLE(NETWORK, 200, "the replication"),
+    COPY_STORED_TABLE(DISK, 200, "the replication of a table"),
+    COPY_MEMORY_TABLE(NETWORK, 200, "the replication of a table"),
     COPY_OFFSETS(DISK, 200, "the replication of consumer offsets"),
     COPY_TIMER_METRICS(DISK, 10_000, "the replication of timer metrics"),
     SERVE_STORED_TABLE(DISK, 250, "the check for changes"),

@@ -14,8 +14,16 @@ public final class JobScope {
     }
 
     /** @param subject see {@link Job#Job(JobKind, String)} */
-    public synchronized Job add(JobKind kind, String subject) {
-        Job job = new Job(kind, subject);
+    public Job add(JobKind kind, String subject) {
+        return own(new Job(kind, subject));
+    }
+
+    /** Returns a job that logs its failures as one part of a larger activity. */
+    public Job add(JobKind kind, FailureLog shared, String part) {
+        return own(new Job(kind, shared, part));
+    }
+
+    private synchronized Job own(Job job) {
         jobs.add(job);
         if (ended) {
             job.end();

@@ -38,6 +38,22 @@ class FailureLogTest {
     }
 
     @Test
+    void partsThatFailTogetherShareTheirLines() {
+        List<String> tables = List.of("topics", "offsets", "users");
+        tables.forEach(table -> failures.onFailure(table, new IOException("not master"), 0));
+        failures.onSuccess("users");
+        failures.onFailure("topics", new IOException("timed out"), 5_000);
+        tables.forEach(failures::onSuccess);
+
+        assertEquals(
+                List.of(
+                        "INFO the copy failed, and is retried: not master",
+                        "WARN the copy keeps failing for offsets, topics: timed out",
+                        "INFO the copy works again"),
+                lines);
+    }
+
+    @Test
     void aLastingFailureIsOneWarningAMinuteEvenIfItsTextChanges() {
         for (long ms = 0; ms < 120_000; ms += 10) {
             failures.onFailure(new IOException("request " + ms), ms);

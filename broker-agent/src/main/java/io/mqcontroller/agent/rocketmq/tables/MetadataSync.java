@@ -1,8 +1,10 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
+import io.mqcontroller.agent.jobs.FailureLog;
 import io.mqcontroller.agent.jobs.Job;
 import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.jobs.JobScope;
+import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
 import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.tables.Follower;
 import io.mqcontroller.agent.tables.OffsetFollower;
@@ -36,6 +38,10 @@ final class MetadataSync implements OffsetFollower.OtherTables {
     private final MasterRequests master;
     private final ArrivingLog log;
     private final JobScope jobs = new JobScope();
+
+    /** Shared, because all tables fail together when the master changes. */
+    private final FailureLog failureLog;
+
     private final List<Runnable> starts = new ArrayList<>();
     private final List<SyncFailures> failures = new ArrayList<>();
     private final Map<String, TableFollower> tables = new LinkedHashMap<>();
@@ -61,10 +67,11 @@ final class MetadataSync implements OffsetFollower.OtherTables {
         this.compareQueues = compareQueues;
         log = new ArrivingLog(broker, master.address());
         progress = new ProgressTables(broker);
+        failureLog = new FailureLog("the replication of broker metadata from " + master.address(), new BrokerLog());
         timerMetrics = jobs.add(JobKind.COPY_TIMER_METRICS, "from " + master.address());
         offsets = follow(
                 JobKind.COPY_OFFSETS,
-                "",
+                "consumer offsets",
                 (wake, onCurrent) -> new OffsetFollower<>(
                         new MasterOffsets(master, slaveId, progress),
                         new SlaveOffsets(offsetTable, progress),
@@ -80,7 +87,7 @@ final class MetadataSync implements OffsetFollower.OtherTables {
                     table.name(),
                     follow(
                             table.isStored() ? JobKind.COPY_STORED_TABLE : JobKind.COPY_MEMORY_TABLE,
-                            "of " + table.name() + " ",
+                            table.name(),
                             (wake, onCurrent) -> new TableFollower(
                                     replica, new MasterTable(master, replica.table()), slave, wake, onCurrent)));
         }
@@ -90,9 +97,9 @@ final class MetadataSync implements OffsetFollower.OtherTables {
     }
 
     /** Gives a follower a job and a record of its failures. */
-    private <F extends Follower> F follow(JobKind kind, String subject, BiFunction<Runnable, LongConsumer, F> maker) {
+    private <F extends Follower> F follow(JobKind kind, String table, BiFunction<Runnable, LongConsumer, F> maker) {
         SyncFailures own = new SyncFailures(master.address(), Clock.monotonicMs());
-        Job job = jobs.add(kind, subject + "from " + master.address()).onFailure(own::onFailure);
+        Job job = jobs.add(kind, failureLog, table).onFailure(own::onFailure);
         F follower = maker.apply(job::wake, own::onSuccess);
         failures.add(own);
         starts.add(() -> job.startAsync(0, new FollowerRound(follower, kind)));

@@ -205,18 +205,18 @@ final class CommittedRecords {
         }
         LOG.atLevel(changed.reason().isFailure() || changed.unclean() ? Level.WARN : Level.INFO)
                 .log(
-                        "event=master_changed group={} master={} masterAddress={} previousAddress={} masterEpoch={}"
-                                + " syncStateSet={} syncStateSetEpoch={} reason={} unclean={}",
+                        "event=master_changed group={} master={} masterEpoch={} syncStateSet={} syncStateSetEpoch={}"
+                                + " reason={} unclean={} masterAddress={} previousAddress={}",
                         changed.group(),
                         changed.master().map(Object::toString).orElse("none"),
-                        addressOf(
-                                effect.after().metadata().group(changed.group()).flatMap(BrokerGroup::masterReplica)),
-                        addressOf(effect.before().group(changed.group()).flatMap(BrokerGroup::masterReplica)),
                         changed.masterEpoch(),
                         changed.syncStateSet().describeMembers(),
                         changed.syncStateSet().epoch(),
                         changed.reason(),
-                        changed.unclean());
+                        changed.unclean(),
+                        addressOf(
+                                effect.after().metadata().group(changed.group()).flatMap(BrokerGroup::masterReplica)),
+                        addressOf(effect.before().group(changed.group()).flatMap(BrokerGroup::masterReplica)));
         observer.onElection(changed.group(), changed.reason(), changed.master(), changed.unclean());
         log.committed().metadata().group(changed.group()).ifPresent(announcer::announce);
         switchOvers.onMasterChanged(changed);

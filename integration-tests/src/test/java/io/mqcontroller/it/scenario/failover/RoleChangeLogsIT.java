@@ -61,7 +61,7 @@ class RoleChangeLogsIT {
             assertTrue(
                     warnings.get(0)
                             .matches(
-                                    ".*event=master_changed .* masterAddress=\\S+:\\d+ previousAddress=\\S+:\\d+ .* reason=MASTER_DEAD .*"),
+                                    ".*event=master_changed .* reason=MASTER_DEAD .* masterAddress=\\S+:\\d+ previousAddress=\\S+:\\d+"),
                     warnings::toString);
         }
     }

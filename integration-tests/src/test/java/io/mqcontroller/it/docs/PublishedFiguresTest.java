@@ -1,0 +1,120 @@
+package io.mqcontroller.it.docs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.mqcontroller.it.process.Checkout;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Checks that the published tables show the figures of {@code benchmarks/results}, and with {@code -Drewrite} writes them there. A page keeps
+ * the first cell of each row, which is translated.
+ */
+@NullMarked
+class PublishedFiguresTest {
+    private static final List<String> EVENTS = List.of(
+            "a slave hangs", "switchover", "the master is killed", "the master hangs", "the master's machine is lost with the leader");
+    private static final List<String> STEPS = List.of("all-ack", "three-replicas", "recommended", "tls", "acl", "secured");
+    private static final String NOT_MEASURED = "–";
+
+    private final List<Map<String, String>> ours = read("pauses", "lost-machine");
+    private final List<Map<String, String>> rocketMq = read("rocketmq");
+    private final List<Map<String, String>> steps = read("steps");
+    private final List<Map<String, String>> costs = read("costs");
+
+    PublishedFiguresTest() throws IOException {}
+
+    @ParameterizedTest
+    @ValueSource(strings = {"README.md", "README.zh-CN.md"})
+    void aReadmeHasTheMedianPauses(String page) throws IOException {
+        check(page, EVENTS.stream().map(event -> List.of(
+                seconds(ours, event, "median pause"), seconds(rocketMq, event, "median pause"))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"docs/performance.md", "docs/zh-CN/performance.md"})
+    void thePerformancePageHasThePausesAndTheCosts(String page) throws IOException {
+        Stream<List<String>> pauses = EVENTS.stream().map(event -> List.of(
+                seconds(ours, event, "median pause"),
+                seconds(ours, event, "worst pause"),
+                seconds(ours, event, "worst delay"),
+                ofEvent(ours, event, "failed sends"),
+                seconds(rocketMq, event, "median pause"),
+                ofEvent(rocketMq, event, "failed sends")));
+        Stream<List<String>> settings = STEPS.stream().map(row -> Stream.of("messages/s", "CPU µs/message", "p99 ms")
+                .map(metric -> ofRow(steps, row, metric, "agent"))
+                .toList());
+        Stream<List<String>> brokers = Stream.of("unmodified", "plaintext", "agent").map(side -> List.of(
+                ofRow(costs, "secured", "messages/s", side),
+                ofRow(costs, "secured", "CPU µs/message", side),
+                ofRow(costs, "idle", "CPU, % of a core", side)));
+        check(page, Stream.of(pauses, settings, brokers).flatMap(rows -> rows));
+    }
+
+    /** @param figures the cells after the first, for each row of the tables whose second column is right-aligned */
+    private static void check(String page, Stream<List<String>> figures) throws IOException {
+        Path file = Checkout.root().resolve(page);
+        Iterator<List<String>> rows = figures.iterator();
+        List<String> expected = new ArrayList<>();
+        boolean inTable = false;
+        for (String line : Files.readAllLines(file)) {
+            inTable &= line.startsWith("|");
+            expected.add(inTable ? "| " + cellsOf(line).get(0) + " | " + String.join(" | ", rows.next()) + " |" : line);
+            inTable |= line.startsWith("| --- | ---: |");
+        }
+        if (Boolean.getBoolean("rewrite")) {
+            Files.write(file, expected);
+        }
+        assertFalse(rows.hasNext(), page + " lacks a row");
+        assertEquals(expected, Files.readAllLines(file), "run this test with -Drewrite to bring " + page + " up to date");
+    }
+
+    private static String seconds(List<Map<String, String>> result, String event, String column) {
+        String cell = ofEvent(result, event, column);
+        return cell.equals(NOT_MEASURED) ? cell : new BigDecimal(cell).setScale(1, RoundingMode.HALF_UP).toString();
+    }
+
+    private static String ofEvent(List<Map<String, String>> result, String event, String column) {
+        return find(result.stream().filter(row -> event.equals(row.get("event"))), column);
+    }
+
+    private static String ofRow(List<Map<String, String>> result, String name, String metric, String side) {
+        return find(result.stream().filter(row -> name.equals(row.get("row")) && metric.equals(row.get("metric"))), side);
+    }
+
+    private static String find(Stream<Map<String, String>> rows, String column) {
+        return rows.flatMap(row -> Stream.ofNullable(row.get(column))).findFirst().orElse(NOT_MEASURED);
+    }
+
+    /** The rows of all tables in these results, each by the headings of its table. */
+    private static List<Map<String, String>> read(String... names) throws IOException {
+        List<Map<String, String>> rows = new ArrayList<>();
+        for (String name : names) {
+            for (String block : Files.readString(Checkout.root().resolve("benchmarks/results/" + name + ".md")).split("\n\n", -1)) {
+                List<List<String>> table = block.lines().filter(line -> line.startsWith("|")).map(PublishedFiguresTest::cellsOf).toList();
+                table.stream().skip(2).forEach(cells -> rows.add(IntStream.range(0, cells.size())
+                        .boxed()
+                        .collect(Collectors.toMap(table.get(0)::get, cells::get))));
+            }
+        }
+        return rows;
+    }
+
+    private static List<String> cellsOf(String line) {
+        return Stream.of(line.substring(1, line.length() - 1).split("\\|", -1)).map(String::strip).toList();
+    }
+}

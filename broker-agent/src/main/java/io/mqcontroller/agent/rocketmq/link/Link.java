@@ -48,6 +48,14 @@ public final class Link implements Closeable {
         return encrypted == null ? socket : encrypted;
     }
 
+    /** To be called when the setup is over, if the link is going to replicate. */
+    public void prepareForReplication() {
+        TlsChannel encrypted = tls;
+        if (encrypted != null) {
+            encrypted.useDirectBuffers();
+        }
+    }
+
     /** Whether the socket has everything that was written to {@link #plaintext}. */
     public boolean flush() throws IOException {
         TlsChannel encrypted = tls;

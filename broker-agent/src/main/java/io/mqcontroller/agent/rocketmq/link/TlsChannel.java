@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.link;
 
 import io.netty.util.ReferenceCountUtil;
+import io.netty.util.ReferenceCounted;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketAddress;
@@ -30,12 +31,12 @@ final class TlsChannel extends SocketChannel {
 
     private final SocketChannel socket;
     private final SSLEngine engine;
-    private final ByteBuffer received;
-    private final ByteBuffer decrypted;
-    private final ByteBuffer unsent;
+    private ByteBuffer received;
+    private ByteBuffer decrypted;
+    private ByteBuffer unsent;
 
     /** BoringSSL gets only copies. An I/O error in the mapped commit log would otherwise end the JVM. */
-    private final ByteBuffer record = ByteBuffer.allocate(RECORD_BYTES);
+    private ByteBuffer record = ByteBuffer.allocate(RECORD_BYTES);
 
     /** @param alreadyRead the first bytes of the peer's handshake */
     TlsChannel(SocketChannel socket, SSLEngine engine, byte[] alreadyRead) {
@@ -47,6 +48,23 @@ final class TlsChannel extends SocketChannel {
                 .flip();
         decrypted = ByteBuffer.allocate(PACKET_BYTES).flip();
         unsent = ByteBuffer.allocate(BUFFERED_RECORDS * PACKET_BYTES).flip();
+    }
+
+    /**
+     * Halves BoringSSL's cost, by saving its copies. Only a garbage collection frees such buffers, so a probe gets none. No other thread may
+     * use the channel yet.
+     */
+    void useDirectBuffers() {
+        if (engine instanceof ReferenceCounted) {
+            received = directCopyOf(received);
+            decrypted = directCopyOf(decrypted);
+            unsent = directCopyOf(unsent);
+            record = directCopyOf(record);
+        }
+    }
+
+    private static ByteBuffer directCopyOf(ByteBuffer buffer) {
+        return ByteBuffer.allocateDirect(buffer.capacity()).put(buffer).flip();
     }
 
     /** Reads until the target is full or no whole record is left, so RocketMQ's loop leaves nothing that would wake no selector. */

@@ -168,6 +168,7 @@ class AgentHaClient extends WakeableHaClient {
         Link link = new Link(StoreInternals.socketOf(this), TLS_TIMEOUT_MS);
         encrypted = Optional.of(link);
         rules.connect(link, address);
+        link.prepareForReplication();
         return true;
     }
 

@@ -227,6 +227,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
             FrameJoiner.addTo(connection);
         }
         if (link.isEncrypted()) {
+            link.prepareForReplication();
             LinkStreams streams = new LinkStreams(() -> Optional.of(link));
             StoreInternals.wrapStreams(connection, streams::reader, streams::writer);
         }

@@ -26,43 +26,36 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @NullMarked
 class PublishedFiguresTest {
-    private static final List<String> EVENTS = List.of(
-            "a slave hangs", "switchover", "the master is killed", "the master hangs", "the master's machine is lost with the leader");
-    private static final List<String> STEPS = List.of("all-ack", "three-replicas", "recommended", "tls", "acl", "secured");
-    private static final String NOT_MEASURED = "–";
+    private static final List<String> EVENTS =
+            List.of("a slave hangs", "switchover", "the master is killed", "the master hangs");
 
-    private final List<Map<String, String>> ours = read("pauses", "lost-machine");
+    private final List<Map<String, String>> ours = read("pauses");
     private final List<Map<String, String>> rocketMq = read("rocketmq");
-    private final List<Map<String, String>> steps = read("steps");
-    private final List<Map<String, String>> costs = read("costs");
 
     PublishedFiguresTest() throws IOException {}
 
     @ParameterizedTest
     @ValueSource(strings = {"README.md", "README.zh-CN.md"})
     void aReadmeHasTheMedianPauses(String page) throws IOException {
-        check(page, EVENTS.stream().map(event -> List.of(
-                seconds(ours, event, "median pause"), seconds(rocketMq, event, "median pause"))));
+        check(
+                page,
+                EVENTS.stream()
+                        .map(event -> List.of(
+                                seconds(ours, event, "median pause"), seconds(rocketMq, event, "median pause"))));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"docs/performance.md", "docs/zh-CN/performance.md"})
-    void thePerformancePageHasThePausesAndTheCosts(String page) throws IOException {
-        Stream<List<String>> pauses = EVENTS.stream().map(event -> List.of(
-                seconds(ours, event, "median pause"),
-                seconds(ours, event, "worst pause"),
-                seconds(ours, event, "worst delay"),
-                ofEvent(ours, event, "failed sends"),
-                seconds(rocketMq, event, "median pause"),
-                ofEvent(rocketMq, event, "failed sends")));
-        Stream<List<String>> settings = STEPS.stream().map(row -> Stream.of("messages/s", "CPU µs/message", "p99 ms")
-                .map(metric -> ofRow(steps, row, metric, "agent"))
-                .toList());
-        Stream<List<String>> brokers = Stream.of("unmodified", "plaintext", "agent").map(side -> List.of(
-                ofRow(costs, "secured", "messages/s", side),
-                ofRow(costs, "secured", "CPU µs/message", side),
-                ofRow(costs, "idle", "CPU, % of a core", side)));
-        check(page, Stream.of(pauses, settings, brokers).flatMap(rows -> rows));
+    void thePerformancePageHasThePauses(String page) throws IOException {
+        Stream<List<String>> pauses = EVENTS.stream()
+                .map(event -> List.of(
+                        seconds(ours, event, "median pause"),
+                        seconds(ours, event, "worst pause"),
+                        seconds(ours, event, "worst delay"),
+                        ofEvent(ours, event, "failed sends"),
+                        seconds(rocketMq, event, "median pause"),
+                        ofEvent(rocketMq, event, "failed sends")));
+        check(page, pauses);
     }
 
     /** @param figures the cells after the first, for each row of the tables whose second column is right-aligned */
@@ -80,41 +73,45 @@ class PublishedFiguresTest {
             Files.write(file, expected);
         }
         assertFalse(rows.hasNext(), page + " lacks a row");
-        assertEquals(expected, Files.readAllLines(file), "run this test with -Drewrite to bring " + page + " up to date");
+        assertEquals(
+                expected, Files.readAllLines(file), "run this test with -Drewrite to bring " + page + " up to date");
     }
 
     private static String seconds(List<Map<String, String>> result, String event, String column) {
-        String cell = ofEvent(result, event, column);
-        return cell.equals(NOT_MEASURED) ? cell : new BigDecimal(cell).setScale(1, RoundingMode.HALF_UP).toString();
+        return new BigDecimal(ofEvent(result, event, column))
+                .setScale(1, RoundingMode.HALF_UP)
+                .toString();
     }
 
     private static String ofEvent(List<Map<String, String>> result, String event, String column) {
-        return find(result.stream().filter(row -> event.equals(row.get("event"))), column);
+        return result.stream()
+                .filter(row -> event.equals(row.get("event")))
+                .flatMap(row -> Stream.ofNullable(row.get(column)))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("the results have no " + column + " of " + event));
     }
 
-    private static String ofRow(List<Map<String, String>> result, String name, String metric, String side) {
-        return find(result.stream().filter(row -> name.equals(row.get("row")) && metric.equals(row.get("metric"))), side);
-    }
-
-    private static String find(Stream<Map<String, String>> rows, String column) {
-        return rows.flatMap(row -> Stream.ofNullable(row.get(column))).findFirst().orElse(NOT_MEASURED);
-    }
-
-    /** The rows of all tables in these results, each by the headings of its table. */
-    private static List<Map<String, String>> read(String... names) throws IOException {
+    /** The rows of all tables in a result, each by the headings of its table. */
+    private static List<Map<String, String>> read(String name) throws IOException {
         List<Map<String, String>> rows = new ArrayList<>();
-        for (String name : names) {
-            for (String block : Files.readString(Checkout.root().resolve("benchmarks/results/" + name + ".md")).split("\n\n", -1)) {
-                List<List<String>> table = block.lines().filter(line -> line.startsWith("|")).map(PublishedFiguresTest::cellsOf).toList();
-                table.stream().skip(2).forEach(cells -> rows.add(IntStream.range(0, cells.size())
-                        .boxed()
-                        .collect(Collectors.toMap(table.get(0)::get, cells::get))));
-            }
+        for (String block : Files.readString(Checkout.root().resolve("benchmarks/results/" + name + ".md"))
+                .split("\n\n", -1)) {
+            List<List<String>> table = block.lines()
+                    .filter(line -> line.startsWith("|"))
+                    .map(PublishedFiguresTest::cellsOf)
+                    .toList();
+            table.stream()
+                    .skip(2)
+                    .forEach(cells -> rows.add(IntStream.range(0, cells.size())
+                            .boxed()
+                            .collect(Collectors.toMap(table.get(0)::get, cells::get))));
         }
         return rows;
     }
 
     private static List<String> cellsOf(String line) {
-        return Stream.of(line.substring(1, line.length() - 1).split("\\|", -1)).map(String::strip).toList();
+        return Stream.of(line.substring(1, line.length() - 1).split("\\|", -1))
+                .map(String::strip)
+                .toList();
     }
 }

@@ -30,18 +30,19 @@ class PublishedFiguresTest {
             List.of("a slave hangs", "switchover", "the master is killed", "the master hangs");
 
     private final List<Map<String, String>> ours = read("pauses");
-    private final List<Map<String, String>> rocketMq = read("rocketmq");
+    private final List<Map<String, String>> rocketMq = Stream.of(read("rocketmq"), read("rocketmq-slave"))
+            .flatMap(List::stream)
+            .toList();
 
     PublishedFiguresTest() throws IOException {}
 
     @ParameterizedTest
     @ValueSource(strings = {"README.md", "README.zh-CN.md"})
     void aReadmeHasTheMedianPauses(String page) throws IOException {
-        check(
-                page,
-                EVENTS.stream()
-                        .map(event -> List.of(
-                                seconds(ours, event, "median pause"), seconds(rocketMq, event, "median pause"))));
+        check(page, EVENTS.stream().map(event -> Stream.of(ours, rocketMq)
+                .flatMap(system ->
+                        Stream.of(seconds(system, event, "median pause"), ofEvent(system, event, "failed sends")))
+                .toList()));
     }
 
     @ParameterizedTest
@@ -54,6 +55,7 @@ class PublishedFiguresTest {
                         seconds(ours, event, "worst delay"),
                         ofEvent(ours, event, "failed sends"),
                         seconds(rocketMq, event, "median pause"),
+                        seconds(rocketMq, event, "worst delay"),
                         ofEvent(rocketMq, event, "failed sends")));
         check(page, pauses);
     }

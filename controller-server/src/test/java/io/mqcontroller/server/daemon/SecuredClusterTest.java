@@ -167,7 +167,7 @@ class SecuredClusterTest {
     void aContextKeepsItsCredentialsForItsOwnControllers() throws IOException {
         assertRun(
                 0,
-                "kept",
+                "Saved the context a.",
                 "context add a --endpoints ENDPOINT --ca ADMIN/ca.pem --cert ADMIN/cert.pem --key ADMIN/key.pem");
         assertRun(
                 0,

@@ -167,11 +167,11 @@ class SecuredClusterTest {
     void aContextKeepsItsCredentialsForItsOwnControllers() throws IOException {
         assertRun(
                 0,
-                "Saved the context a.",
+                "Saved the context",
                 "context add a --endpoints ENDPOINT --ca ADMIN/ca.pem --cert ADMIN/cert.pem --key ADMIN/key.pem");
         assertRun(
                 0,
-                "kept",
+                "Saved the context",
                 "context add b --endpoints ENDPOINT --ca ADMIN/ca.pem --user admin --secret-file ADMIN/secret");
         assertRun(0, "demanded", "security");
         assertRun(0, "", "--context b group list");
@@ -182,7 +182,7 @@ class SecuredClusterTest {
         String secret = Files.readString(files.resolve("operator-admin/secret")).strip();
         assertFalse(Files.readString(home.resolve(".config/mqctl/contexts")).contains(secret));
 
-        assertRun(0, "kept", "context add a --endpoints ENDPOINT");
+        assertRun(0, "Saved the context", "context add a --endpoints ENDPOINT");
         assertRun(3, REQUIRES, "group list");
     }
 

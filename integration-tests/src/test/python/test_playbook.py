@@ -29,7 +29,7 @@ class PlaybookTest(unittest.TestCase):
             'second_group': '', 'second_broker_dir': f'{self.desk}/second', 'second_broker_settings': {},
             'lists': ['controllers', 'nameservers', 'brokers'], 'inventory': self.desk / file, 'inventory_sources': [], 'home': HOME,
             'archive': 'a.tar', 'archive_checksum': '', 'rocketmq_archive': 'r.zip', 'rocketmq_archive_checksum': '',
-            'packages': [], 'state_dir': '', 'cluster': 'C', 'controller_group': 'g', 'operators': ['admin'], 'wait_minutes': 1, 'restore': '',
+            'java_home': '', 'packages': [], 'state_dir': '', 'cluster': 'C', 'controller_group': 'g', 'operators': ['admin'], 'wait_minutes': 1, 'restore': '',
             'certificate_days': 1,
             'controller_dir': f'{self.desk}/controller', 'broker_dir': f'{self.desk}/broker', 'fail_unconfirmed_sends': False,
             **{f'{kind}_settings': {} for kind in ('controller', 'namesrv', 'broker', 'kernel')},
@@ -144,6 +144,21 @@ class PlaybookTest(unittest.TestCase):
         for key in ('ReadWritePaths', 'RequiresMountsFor'):
             self.assertIn(f'{key}=/disk2/log /disk3/log /disk4/e {own}\n', override)
         self.assertEqual([own], self.inventory().brokers[0].directories())
+
+    def test_a_store_path_takes_over_no_directory_with_the_files_of_others(self):
+        def problems(**settings):
+            with mock.patch.object(inspection, 'HIDDEN_FROM_SERVICES', ()):
+                return list(inspection.path_problems(self.inventory(broker_settings=settings).machines[0]))
+
+        write(self.desk / 'shared/dpkg/status', '')
+        write(self.desk / f'restored/{"0" * 20}', '')
+        (self.desk / 'disk/lost+found').mkdir(parents=True)
+        for settings in ({'storePathEpochFile': f'{self.desk}/shared/epochs'}, {'storePathCommitLog': f'{self.desk}/shared'}):
+            self.assert_reports(f'{self.desk}/shared holds other files', problems(**settings))
+        for name in ('new', 'disk', 'restored'):
+            self.assertEqual([], problems(storePathCommitLog=f'{self.desk}/{name}'))
+        with mock.patch('pwd.getpwnam', return_value=SimpleNamespace(pw_uid=os.getuid())):
+            self.assertEqual([], problems(storePathEpochFile=f'{self.desk}/shared/epochs'))
 
     def test_only_our_kernel_settings_are_applied(self):
         for flags, expected in ((0, [('/etc/sysctl.d/60-mqbroker.conf',)]), (os.ST_RDONLY, [])):

@@ -1,6 +1,7 @@
 """Reads a machine, and reports the problems that show on it alone. It changes nothing, and returns no secret."""
 import glob
 import os
+import pwd
 import re
 import shutil
 
@@ -84,10 +85,25 @@ def has_store(directories):
                for name in ('raft*', 'brokerIdentity', 'commitlog/*', '[0-9]' * 20))
 
 
+def is_shared(directory: str, user: str) -> bool:
+    """Whether the directory belongs to another user, and holds something other than a store."""
+    if not os.path.isdir(directory) or has_store(directory) or set(os.listdir(directory)) <= {'lost+found'}:
+        return False
+    try:
+        return os.stat(directory).st_uid != pwd.getpwnam(user).pw_uid
+    except KeyError:
+        return True
+
+
 def path_problems(machine):
     for path in filter(None, [machine.java_home] + [path for service in machine.services.values() for path in service.directories()]):
         if not re.fullmatch(r'/\S+', path) or f'{os.path.realpath(path)}/'.startswith(HIDDEN_FROM_SERVICES):
             yield f'The services cannot use {path}. Choose an absolute path without whitespace, outside {", ".join(HIDDEN_FROM_SERVICES)}.'
+    for service in machine.services.values():
+        for path in service.directories():
+            if path != service.directory and is_shared(path, service.user):
+                yield (f'{path} holds other files, but the playbook would give it to the user {service.user}. Choose a store path in a'
+                       ' directory of its own.')
     if os.path.exists('/opt/mqcontroller') and not os.path.islink('/opt/mqcontroller'):
         yield '/opt/mqcontroller was installed by hand or from a package. Remove it, or choose another machine.'
 

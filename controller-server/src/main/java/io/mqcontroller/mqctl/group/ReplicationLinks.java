@@ -63,9 +63,9 @@ public record ReplicationLinks(GroupDetails group) {
                 .toList();
     }
 
-    /** Why a rolling restart into this mode would leave a replica without its master; empty if it would not. */
+    /** Why a rolling restart into {@code off} or {@code enforcing} would leave a replica without its master; empty if it would not. */
     public List<String> obstaclesTo(ReplicationTlsMode wanted) {
-        if (wanted == ReplicationTlsMode.PERMISSIVE || group.getReplicasCount() < 2) {
+        if (group.getReplicasCount() < 2) {
             return List.of();
         }
         boolean enforces = wanted == ReplicationTlsMode.ENFORCING;

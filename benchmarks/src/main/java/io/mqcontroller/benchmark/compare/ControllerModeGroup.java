@@ -9,6 +9,7 @@ import io.mqcontroller.it.controller.ControllerCluster;
 import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.remoting.Answer;
+import io.mqcontroller.it.remoting.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Adapts a group in controller mode, under our controllers or Apache's. */
 record ControllerModeGroup(ReferenceCluster cluster) implements ReplicaGroup {
@@ -116,6 +118,22 @@ record ControllerModeGroup(ReferenceCluster cluster) implements ReplicaGroup {
                 throw new IOException("the controller did not elect replica " + id + ": " + response);
             }
         }
+    }
+
+    @Override
+    public OptionalLong reportedPauseMs() {
+        OptionalLong latest = OptionalLong.empty();
+        if (hasAgents()
+                && Json.parseObject(cluster.mqctl("events", "-o", "json")).get("events") instanceof List<?> events) {
+            for (Object event : events) {
+                if (event instanceof Map<?, ?> fields && "master_changed".equals(fields.get("event"))) {
+                    latest = fields.get("writesPausedMs") instanceof Number ms
+                            ? OptionalLong.of(ms.longValue())
+                            : OptionalLong.empty();
+                }
+            }
+        }
+        return latest;
     }
 
     @Override

@@ -168,6 +168,12 @@ final class EventRounds {
                 load.close();
             }
             heal(event, target, fault);
+            if (event.strikesMaster()) {
+                group.reportedPauseMs().ifPresent(ms -> {
+                    addSeconds(event.title + ": the pause in mqctl events", ms);
+                    print(System.currentTimeMillis(), "  mqctl events reports a pause of " + ms + " ms");
+                });
+            }
             Map<String, Long> failures = disruptionSince(endedMs, true).failures();
             if (recovered && !failures.isEmpty()) {
                 print(System.currentTimeMillis(), "  failures while the group healed " + failures);

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Runs three replicas, a name server, and whatever elects their master. */
 interface ReplicaGroup extends AutoCloseable {
@@ -45,6 +46,11 @@ interface ReplicaGroup extends AutoCloseable {
 
     /** Moves the master role, and returns when the successor is elected. */
     void switchOver(Broker master, Broker successor) throws IOException;
+
+    /** The pause of writes that {@code mqctl events} gives for the latest election. */
+    default OptionalLong reportedPauseMs() {
+        return OptionalLong.empty();
+    }
 
     /** Moves the controllers' leader to this broker's host, or away from it. */
     default void placeLeader(Broker broker, boolean onItsHost) {}

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,13 +27,21 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @NullMarked
 class PublishedFiguresTest {
-    private static final List<String> EVENTS =
-            List.of("a slave hangs", "switchover", "the master is killed", "the master hangs");
+    private static final List<String> EVENTS = List.of(
+            "a slave hangs",
+            "switchover",
+            "the master is killed",
+            "the master hangs",
+            "the master's machine is lost with the leader");
+    private static final List<String> STEPS =
+            List.of("all-ack", "three-replicas", "recommended", "tls", "acl", "secured");
+    private static final String CORE_SHARE = "CPU, % of a core";
+    private static final String NOT_MEASURED = "–";
 
-    private final List<Map<String, String>> ours = read("pauses");
-    private final List<Map<String, String>> rocketMq = Stream.of(read("rocketmq"), read("rocketmq-slave"))
-            .flatMap(List::stream)
-            .toList();
+    private final List<Map<String, String>> ours = read("pauses", "lost-machine");
+    private final List<Map<String, String>> rocketMq = read("rocketmq", "rocketmq-slave");
+    private final List<Map<String, String>> steps = read("steps");
+    private final List<Map<String, String>> agent = read("agent");
 
     PublishedFiguresTest() throws IOException {}
 
@@ -40,24 +49,25 @@ class PublishedFiguresTest {
     @ValueSource(strings = {"README.md", "README.zh-CN.md"})
     void aReadmeHasTheMedianPauses(String page) throws IOException {
         check(page, EVENTS.stream().map(event -> Stream.of(ours, rocketMq)
-                .flatMap(system ->
-                        Stream.of(seconds(system, event, "median pause"), ofEvent(system, event, "failed sends")))
+                .flatMap(system -> ofEvent(system, event, "median pause", "failed sends"))
                 .toList()));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"docs/performance.md", "docs/zh-CN/performance.md"})
-    void thePerformancePageHasThePauses(String page) throws IOException {
-        Stream<List<String>> pauses = EVENTS.stream()
-                .map(event -> List.of(
-                        seconds(ours, event, "median pause"),
-                        seconds(ours, event, "worst pause"),
-                        seconds(ours, event, "worst delay"),
-                        ofEvent(ours, event, "failed sends"),
-                        seconds(rocketMq, event, "median pause"),
-                        seconds(rocketMq, event, "worst delay"),
-                        ofEvent(rocketMq, event, "failed sends")));
-        check(page, pauses);
+    void thePerformancePageHasThePausesAndTheCosts(String page) throws IOException {
+        Stream<List<String>> pauses = EVENTS.stream().map(event -> Stream.concat(
+                        ofEvent(ours, event, "median pause", "worst pause", "worst delay", "failed sends"),
+                        ofEvent(rocketMq, event, "median pause", "worst delay", "failed sends"))
+                .toList());
+        Stream<List<String>> costs = STEPS.stream().map(row -> Stream.of("messages/s", "p50 ms", "CPU µs/message")
+                .map(metric -> ofRow(steps, row, metric, "agent"))
+                .toList());
+        Stream<List<String>> ratios = Stream.of(
+                List.of(ratio("secured", "messages/s"), ratio("secured", "CPU µs/message"), ratio("secured", "p99 ms")),
+                List.of(NOT_MEASURED, ratio("secured-300", CORE_SHARE), ratio("secured-300", "p99 ms")),
+                List.of(NOT_MEASURED, ratio("idle", CORE_SHARE), NOT_MEASURED));
+        check(page, Stream.of(pauses, costs, ratios).flatMap(table -> table));
     }
 
     /** @param figures the cells after the first, for each row of the tables whose second column is right-aligned */
@@ -79,25 +89,39 @@ class PublishedFiguresTest {
                 expected, Files.readAllLines(file), "run this test with -Drewrite to bring " + page + " up to date");
     }
 
-    private static String seconds(List<Map<String, String>> result, String event, String column) {
-        return new BigDecimal(ofEvent(result, event, column))
-                .setScale(1, RoundingMode.HALF_UP)
-                .toString();
+    private static Stream<String> ofEvent(List<Map<String, String>> result, String event, String... columns) {
+        return Stream.of(columns).map(column -> find(result, Map.of("event", event), column)
+                .map(cell -> cell.contains(".")
+                        ? new BigDecimal(cell).setScale(1, RoundingMode.HALF_UP).toString()
+                        : cell)
+                .orElse(NOT_MEASURED));
     }
 
-    private static String ofEvent(List<Map<String, String>> result, String event, String column) {
+    private String ratio(String row, String metric) {
+        return ofRow(agent, row, metric, "agent ÷ unmodified").replaceFirst("×.*", "");
+    }
+
+    private static String ofRow(List<Map<String, String>> result, String row, String metric, String column) {
+        return find(result, Map.of("row", row, "metric", metric), column)
+                .orElseThrow(() -> new AssertionError("the results have no " + metric + " of " + row));
+    }
+
+    private static Optional<String> find(List<Map<String, String>> result, Map<String, String> key, String column) {
         return result.stream()
-                .filter(row -> event.equals(row.get("event")))
+                .filter(row -> row.entrySet().containsAll(key.entrySet()))
                 .flatMap(row -> Stream.ofNullable(row.get(column)))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError("the results have no " + column + " of " + event));
+                .findFirst();
     }
 
-    /** The rows of all tables in a result, each by the headings of its table. */
-    private static List<Map<String, String>> read(String name) throws IOException {
+    /** The rows of all tables in these results, each by the headings of its table. */
+    private static List<Map<String, String>> read(String... names) throws IOException {
+        List<String> blocks = new ArrayList<>();
+        for (String name : names) {
+            Path file = Checkout.root().resolve("benchmarks/results/" + name + ".md");
+            blocks.addAll(List.of(Files.readString(file).split("\n\n", -1)));
+        }
         List<Map<String, String>> rows = new ArrayList<>();
-        for (String block : Files.readString(Checkout.root().resolve("benchmarks/results/" + name + ".md"))
-                .split("\n\n", -1)) {
+        for (String block : blocks) {
             List<List<String>> table = block.lines()
                     .filter(line -> line.startsWith("|"))
                     .map(PublishedFiguresTest::cellsOf)

@@ -67,10 +67,6 @@ final class Playbook {
         command = steps.next("ansible-playbook").text();
         run();
         String path = steps.next("PATH").text();
-        if (!checkout.equals(Checkout.root())) {
-            // 0.5.0 keeps its state beside the inventory.
-            path = path.replace("/" + STATE, "");
-        }
         // Each command of a test runs in a new shell.
         site.run(WORKSTATION, path + "; ln -sf \"$(which mqctl)\" \"$(which mqadmin)\" /usr/local/bin/");
     }

@@ -144,8 +144,10 @@ class PlaybookIT {
     }
 
     private void assertPrometheusScrapes() {
-        List<String> command =
-                List.of("prometheus", "--config.file=prometheus/prometheus.yml", "--web.listen-address=127.0.0.1:9090");
+        List<String> command = List.of(
+                "prometheus",
+                "--config.file=" + Playbook.STATE + "/prometheus/prometheus.yml",
+                "--web.listen-address=127.0.0.1:9090");
         try (ManagedProcess prometheus = ManagedProcess.start(
                 "prometheus", site.home(WORKSTATION), site.host(WORKSTATION).command(command), Map.of())) {
             String query = "curl -s 127.0.0.1:9090/api/v1/query --data-urlencode 'query=%s' && echo";

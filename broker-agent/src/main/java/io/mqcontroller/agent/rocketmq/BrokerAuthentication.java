@@ -10,7 +10,6 @@ import io.mqcontroller.agent.rocketmq.authentication.ReplicationProbe;
 import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
 import io.mqcontroller.agent.rocketmq.forwarding.BornHosts;
 import io.mqcontroller.agent.rocketmq.link.ReplicationTls;
-import io.mqcontroller.agent.rocketmq.link.ReplicationTlsSetup;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.peers.Peers;
 import java.util.List;
@@ -27,11 +26,11 @@ final class BrokerAuthentication {
     private final BornHosts bornHosts = new BornHosts(replicas::isFromAny);
     private volatile Supplier<List<ReplicaView>> agent = List::of;
 
-    /** @throws IllegalArgumentException if the credentials are incomplete, or TLS cannot be enforced */
-    BrokerAuthentication(BrokerSettings settings) {
+    /** @throws IllegalArgumentException if the credentials are incomplete */
+    BrokerAuthentication(BrokerSettings settings, ReplicationTls tls) {
         this.settings = settings;
         credentials = BrokerCredentials.parse(settings.auth().getInnerClientAuthenticationCredentials());
-        tls = ReplicationTlsSetup.of(settings);
+        this.tls = tls;
     }
 
     ReplicationTls replicationTls() {

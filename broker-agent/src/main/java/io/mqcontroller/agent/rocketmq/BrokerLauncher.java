@@ -17,6 +17,8 @@ import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
 import io.mqcontroller.agent.rocketmq.config.BrokerArguments;
 import io.mqcontroller.agent.rocketmq.config.BrokerLogin;
 import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
+import io.mqcontroller.agent.rocketmq.link.ReplicationTls;
+import io.mqcontroller.agent.rocketmq.link.ReplicationTlsSetup;
 import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
 import io.mqcontroller.agent.rocketmq.logging.LoggedErrors;
 import io.mqcontroller.agent.rocketmq.process.HandoverFile;
@@ -80,11 +82,16 @@ final class BrokerLauncher {
         compatibility.require(featuresOf(settings.store()));
         settings.notices().forEach(BrokerLauncher::say);
         ControllerAccess login = BrokerLogin.of(settings.client(), settings.auth());
-        BrokerAuthentication authentication = new BrokerAuthentication(settings);
-        if (authentication.replicationTls().mode() != ReplicationTlsMode.OFF) {
+        AgentConfig agent = AgentConfig.withoutHost(settings.properties());
+        ReplicationTlsMode wanted = agent.get(AgentKeys.REPLICATION_TLS);
+        ReplicationTls tls = ReplicationTlsSetup.of(settings, wanted, arguments.starts());
+        if (tls.mode() != ReplicationTlsMode.OFF || wanted == ReplicationTlsMode.ENFORCING) {
             compatibility.require(Set.of(Feature.REPLICATION_TLS));
         }
-        AgentConfig agent = AgentConfig.withoutHost(settings.properties());
+        if (arguments.check() && wanted == ReplicationTlsMode.ENFORCING && tls.mode() != wanted) {
+            say("the certificates were not checked, because JAVA_OPTS names none; a start needs them");
+        }
+        BrokerAuthentication authentication = new BrokerAuthentication(settings, tls);
         agent.masterService().ifPresent(service -> requirePod());
         StoreFiles files = StoreFiles.of(settings.properties());
         StorePreparation store = new StorePreparation(

@@ -1,10 +1,8 @@
 package io.mqcontroller.agent.rocketmq.link;
 
-import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
 import io.mqcontroller.agent.rocketmq.config.TlsFiles;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
-import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.proto.config.ReplicationTlsMode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,9 +19,11 @@ import org.jspecify.annotations.NullMarked;
 public final class ReplicationTlsSetup {
     private ReplicationTlsSetup() {}
 
-    /** @throws IllegalArgumentException if the broker is to enforce TLS, and cannot */
-    public static ReplicationTls of(BrokerSettings settings) {
-        ReplicationTlsMode mode = AgentConfig.withoutHost(settings.properties()).get(AgentKeys.REPLICATION_TLS);
+    /**
+     * @param starts false for a command that opens no port, whose shell usually lacks the JVM options that name the certificates
+     * @throws IllegalArgumentException if the broker is to enforce TLS, and cannot
+     */
+    public static ReplicationTls of(BrokerSettings settings, ReplicationTlsMode mode, boolean starts) {
         boolean enforcing = mode == ReplicationTlsMode.ENFORCING;
         boolean dialsWithTls = settings.client().isUseTLS();
         if (enforcing && !dialsWithTls) {
@@ -50,7 +50,7 @@ public final class ReplicationTlsSetup {
             }
             return ReplicationTls.off(String.valueOf(e.getMessage()));
         }
-        if (enforcing) {
+        if (enforcing && starts) {
             throw new IllegalArgumentException("replicationTls=enforcing needs tls.server.certPath, tls.server.keyPath,"
                     + " tls.client.trustCertPath and tls.test.mode.enable=false; \"mqctl cert create\" writes them");
         }

@@ -150,6 +150,19 @@ class ReleaseCheckIT {
         assertContains(run(home, REJECTED, "--check", "-c", file), "dledger-n0");
     }
 
+    /** An operator's shell, and the playbook before the first start, lack the JVM options that name the certificates. */
+    @Test
+    void onlyAStartNeedsTheCertificatesOfEnforcedTls() {
+        Path home = Checkout.rocketMqJars(Checkout.NEWEST_RELEASE).getParent();
+        String file = configuration(Map.of("replicationTls", "enforcing", "useTLS", "true"));
+
+        assertContains(run(home, 0, "-c", file, "--check"), "certificates were not checked", "found nothing");
+        assertContains(run(home, REJECTED, "-c", file), "needs tls.server.certPath");
+        assertContains(run(home, 0, "-c", file, "--pad-queues"), "the store is ready");
+        String plaintext = configuration(Map.of("replicationTls", "enforcing"));
+        assertContains(run(home, REJECTED, "-c", plaintext, "--check"), "needs useTLS=true");
+    }
+
     @Test
     void printedValuesAreEffectiveAndMeanTheSameAsAFile() throws IOException {
         Path home = Checkout.rocketMqJars(Checkout.NEWEST_RELEASE).getParent();

@@ -179,6 +179,11 @@ class EventsTest {
                         "is master; UNCLEAN",
                         ELECTION.toBuilder().setMasterBefore(0).setCause("first"),
                         ": 10.0.0.5 is master (first election)",
+                        heardOf(1).toBuilder()
+                                .setKind(EventKind.TAIL_TRUNCATED)
+                                .setWhat("no acknowledged message was lost")
+                                .setCause("nothing acknowledged"),
+                        "was truncated: no acknowledged message was lost\n",
                         set,
                         "10.0.0.6 left the SyncStateSet (slave is down)")
                 .forEach((event, sentence) -> {

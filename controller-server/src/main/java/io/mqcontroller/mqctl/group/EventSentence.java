@@ -39,7 +39,7 @@ final class EventSentence {
             case MEMBERS_CHANGED -> "the controllers changed: " + what;
             case MESSAGES_LOST -> withCause("messages were lost" + onReplica() + ": " + what);
             case LOSS_RESOLVED -> withCause("a loss" + onReplica() + " was resolved: " + what);
-            case TAIL_TRUNCATED -> withCause("the commit log" + onReplica() + " was truncated: " + what);
+            case TAIL_TRUNCATED -> "the commit log" + onReplica() + " was truncated: " + what;
             case ELECTIONS_PAUSED -> withCause("elections were paused for " + what);
             case ELECTIONS_RESUMED -> withCause("elections were resumed for " + what);
             case PHASE_CHANGED -> withCause("the group's phase is now " + what);

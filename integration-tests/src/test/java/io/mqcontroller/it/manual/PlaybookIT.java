@@ -57,6 +57,8 @@ class PlaybookIT {
     @Test
     void nothingIsLost() throws IOException {
         playbook.install(Checkout.root().resolve("target/previous-release"));
+        // The application reads its credentials where an installation by hand has them.
+        site.run(WORKSTATION, "ln -s " + Playbook.STATE + "/secured .");
         Installation installation = new Installation(manual);
         installation.sendAndConsume();
         installation.createUser(application);

@@ -376,10 +376,10 @@ class ConsoleIT {
                   const model = new Model();
                   model.load({ groups: [
                     group('healthy'),
-                    group('fenced', { code: 'MASTER_NOT_CONFIRMED', effect: 'NO_WRITES' }),
-                    group('copied', { code: 'IDENTITY_CONFLICT', effect: 'DUPLICATE_IDENTITY' }),
-                    group('unfit', { code: 'NO_OTHER_IN_SYNC', effect: 'NO_SUCCESSOR' }, { noFailover: true }),
-                    group('pair', { code: 'TOO_FEW_AFTER_FAILOVER', effect: 'NO_SUCCESSOR' }, { minInSyncReplicas: 2 })] });
+                    group('fenced', { code: 'MASTER_NOT_CONFIRMED', state: 'rejects' }),
+                    group('copied', { code: 'IDENTITY_CONFLICT', state: 'degraded' }),
+                    group('unfit', { code: 'NO_OTHER_IN_SYNC', state: 'risk' }, { noFailover: true }),
+                    group('pair', { code: 'TOO_FEW_AFTER_FAILOVER', state: 'risk' }, { minInSyncReplicas: 2 })] });
                   const stopped = ifLost(model.groups, ({ id }) => id === 1).stopped.map(({ name }) => name);
                   globalThis.assessed = `${[...model.groups.values()].map(({ state }) => state)} ${stopped}`;
                 })""");

@@ -67,7 +67,9 @@ public record RemotingFrame(
         StringJoiner extFields = new StringJoiner(",", "{", "}");
         fields.forEach((key, value) -> extFields.add(Json.quote(key) + ":" + Json.quote(value)));
         String json = "{\"code\":" + code + ",\"extFields\":" + extFields + ",\"flag\":" + flag
-                + ",\"language\":\"JAVA\",\"opaque\":" + opaque + ",\"serializeTypeCurrentRPC\":\"JSON\",\"version\":"
+                + ",\"language\":\"JAVA\",\"opaque\":" + opaque
+                + (remark.isEmpty() ? "" : ",\"remark\":" + Json.quote(remark))
+                + ",\"serializeTypeCurrentRPC\":\"JSON\",\"version\":"
                 + VERSION_5_3_3 + "}";
         return json.getBytes(StandardCharsets.UTF_8);
     }
@@ -77,9 +79,10 @@ public record RemotingFrame(
         for (Map.Entry<String, String> field : fields.entrySet()) {
             fieldBytes += 6 + utf8(field.getKey()).length + utf8(field.getValue()).length;
         }
-        ByteBuffer header = ByteBuffer.allocate(21 + fieldBytes);
+        ByteBuffer header = ByteBuffer.allocate(21 + utf8(remark).length + fieldBytes);
         header.putShort((short) code).put((byte) 0).putShort((short) VERSION_5_3_3);
-        header.putInt(opaque).putInt(flag).putInt(0).putInt(fieldBytes);
+        header.putInt(opaque).putInt(flag);
+        header.putInt(utf8(remark).length).put(utf8(remark)).putInt(fieldBytes);
         fields.forEach((key, value) -> {
             header.putShort((short) utf8(key).length).put(utf8(key));
             header.putInt(utf8(value).length).put(utf8(value));

@@ -84,12 +84,13 @@ final class BrokerLauncher {
         ControllerAccess login = BrokerLogin.of(settings.client(), settings.auth());
         AgentConfig agent = AgentConfig.withoutHost(settings.properties());
         ReplicationTlsMode wanted = agent.get(AgentKeys.REPLICATION_TLS);
-        ReplicationTls tls = ReplicationTlsSetup.of(settings, wanted, arguments.starts());
-        if (tls.mode() != ReplicationTlsMode.OFF || wanted == ReplicationTlsMode.ENFORCING) {
-            compatibility.require(Set.of(Feature.REPLICATION_TLS));
+        ReplicationTls tls = ReplicationTlsSetup.of(settings, wanted);
+        boolean lacksCertificates = wanted == ReplicationTlsMode.ENFORCING && tls.mode() == ReplicationTlsMode.OFF;
+        if (lacksCertificates) {
+            reportMissingCertificates(arguments);
         }
-        if (arguments.check() && wanted == ReplicationTlsMode.ENFORCING && tls.mode() != wanted) {
-            say("the certificates were not checked, because JAVA_OPTS names none; a start needs them");
+        if (lacksCertificates || tls.mode() != ReplicationTlsMode.OFF) {
+            compatibility.require(Set.of(Feature.REPLICATION_TLS));
         }
         BrokerAuthentication authentication = new BrokerAuthentication(settings, tls);
         agent.masterService().ifPresent(service -> requirePod());
@@ -134,6 +135,16 @@ final class BrokerLauncher {
         announce(broker.get());
         if (proxy.isPresent()) {
             proxy.get().start(arguments.proxyFile(), broker.get());
+        }
+    }
+
+    /** Only a start needs them: an operator's shell usually lacks the JVM options that name them. */
+    private static void reportMissingCertificates(BrokerArguments arguments) {
+        if (arguments.starts()) {
+            throw new IllegalArgumentException("replicationTls=enforcing needs tls.server.certPath, tls.server.keyPath,"
+                    + " tls.client.trustCertPath and tls.test.mode.enable=false; \"mqctl cert create\" writes them");
+        } else if (arguments.check()) {
+            say("the certificates were not checked, because JAVA_OPTS names none; a start needs them");
         }
     }
 

@@ -20,10 +20,11 @@ public final class ReplicationTlsSetup {
     private ReplicationTlsSetup() {}
 
     /**
-     * @param starts false for a command that opens no port, whose shell usually lacks the JVM options that name the certificates
-     * @throws IllegalArgumentException if the broker is to enforce TLS, and cannot
+     * TLS is off, in any mode, if the JVM options name no certificates.
+     *
+     * @throws IllegalArgumentException if the broker is to enforce TLS, and its settings or certificates are unusable
      */
-    public static ReplicationTls of(BrokerSettings settings, ReplicationTlsMode mode, boolean starts) {
+    public static ReplicationTls of(BrokerSettings settings, ReplicationTlsMode mode) {
         boolean enforcing = mode == ReplicationTlsMode.ENFORCING;
         boolean dialsWithTls = settings.client().isUseTLS();
         if (enforcing && !dialsWithTls) {
@@ -49,10 +50,6 @@ public final class ReplicationTlsSetup {
                 throw new IllegalArgumentException("replicationTls is enforcing, but " + e.getMessage(), e);
             }
             return ReplicationTls.off(String.valueOf(e.getMessage()));
-        }
-        if (enforcing && starts) {
-            throw new IllegalArgumentException("replicationTls=enforcing needs tls.server.certPath, tls.server.keyPath,"
-                    + " tls.client.trustCertPath and tls.test.mode.enable=false; \"mqctl cert create\" writes them");
         }
         return ReplicationTls.off("");
     }

@@ -96,14 +96,14 @@ def is_shared(directory: str, user: str) -> bool:
 
 
 def path_problems(machine):
-    for path in filter(None, [machine.java_home] + [path for service in machine.services.values() for path in service.directories()]):
+    directories = [(service, path) for service in machine.services.values() for path in service.directories()]
+    for path in filter(None, [machine.java_home] + [path for _, path in directories]):
         if not re.fullmatch(r'/\S+', path) or f'{os.path.realpath(path)}/'.startswith(HIDDEN_FROM_SERVICES):
             yield f'The services cannot use {path}. Choose an absolute path without whitespace, outside {", ".join(HIDDEN_FROM_SERVICES)}.'
-    for service in machine.services.values():
-        for path in service.directories():
-            if path != service.directory and is_shared(path, service.user):
-                yield (f'{path} holds other files, but the playbook would give it to the user {service.user}. Choose a store path in a'
-                       ' directory of its own.')
+    for service, path in directories:
+        if path != service.directory and is_shared(path, service.user):
+            yield (f'{path} holds other files, but the playbook would give it to the user {service.user}. Choose a store path in a'
+                   ' directory of its own.')
     if os.path.exists('/opt/mqcontroller') and not os.path.islink('/opt/mqcontroller'):
         yield '/opt/mqcontroller was installed by hand or from a package. Remove it, or choose another machine.'
 

@@ -80,7 +80,7 @@ export const TEXTS = {
   "groups.lag-of": { "en": "The largest replication lag among the slaves", "zh": "各 Slave 中最大的复制延迟" },
   "groups.all": { "en": "all", "zh": "全部" },
   "groups.without-master": { "en": "no master", "zh": "无 Master" },
-  "groups.unwell": { "en": "at risk or lagging", "zh": "有风险或落后" },
+  "groups.unwell": { "en": "with other problems", "zh": "有其他问题" },
   "groups.found": { "en": "{n} found", "zh": "找到 {n} 个" },
   "groups.none": { "en": "No broker has registered yet.", "zh": "还没有 Broker 注册。" },
   "groups.join": {

@@ -27,12 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @NullMarked
 class PublishedFiguresTest {
-    private static final List<String> EVENTS = List.of(
-            "a slave hangs",
-            "switchover",
-            "the master is killed",
-            "the master hangs",
-            "the master's machine is lost with the leader");
+    private static final String LOST_MACHINE = "the master's machine is lost with the leader";
+    private static final List<String> EVENTS =
+            List.of("a slave hangs", "switchover", "the master is killed", "the master hangs", LOST_MACHINE);
     private static final List<String> STEPS =
             List.of("all-ack", "three-replicas", "recommended", "tls", "acl", "secured");
     private static final String CORE_SHARE = "CPU, % of a core";
@@ -48,8 +45,9 @@ class PublishedFiguresTest {
     @ParameterizedTest
     @ValueSource(strings = {"README.md", "README.zh-CN.md"})
     void aReadmeHasTheMedianPauses(String page) throws IOException {
-        check(page, EVENTS.stream().map(event -> Stream.of(ours, rocketMq)
-                .flatMap(system -> ofEvent(system, event, "median pause", "failed sends"))
+        check(page, EVENTS.stream().map(event -> Stream.concat(
+                        ofEvent(ours, event, "median pause", "failed sends"),
+                        ofRocketMq(event, "median pause", "failed sends"))
                 .toList()));
     }
 
@@ -58,7 +56,7 @@ class PublishedFiguresTest {
     void thePerformancePageHasThePausesAndTheCosts(String page) throws IOException {
         Stream<List<String>> pauses = EVENTS.stream().map(event -> Stream.concat(
                         ofEvent(ours, event, "median pause", "worst pause", "worst delay", "failed sends"),
-                        ofEvent(rocketMq, event, "median pause", "worst delay", "failed sends"))
+                        ofRocketMq(event, "median pause", "worst delay", "failed sends"))
                 .toList());
         Stream<List<String>> costs = STEPS.stream().map(row -> Stream.of("messages/s", "p50 ms", "CPU µs/message")
                 .map(metric -> ofRow(steps, row, metric, "agent"))
@@ -89,12 +87,19 @@ class PublishedFiguresTest {
                 expected, Files.readAllLines(file), "run this test with -Drewrite to bring " + page + " up to date");
     }
 
+    /** The benchmark does not measure a lost machine with RocketMQ's controller. */
+    private Stream<String> ofRocketMq(String event, String... columns) {
+        return event.equals(LOST_MACHINE)
+                ? Stream.of(columns).map(column -> NOT_MEASURED)
+                : ofEvent(rocketMq, event, columns);
+    }
+
     private static Stream<String> ofEvent(List<Map<String, String>> result, String event, String... columns) {
         return Stream.of(columns).map(column -> find(result, Map.of("event", event), column)
                 .map(cell -> cell.contains(".")
                         ? new BigDecimal(cell).setScale(1, RoundingMode.HALF_UP).toString()
                         : cell)
-                .orElse(NOT_MEASURED));
+                .orElseThrow(() -> new AssertionError("the results have no " + column + " of " + event)));
     }
 
     private String ratio(String row, String metric) {

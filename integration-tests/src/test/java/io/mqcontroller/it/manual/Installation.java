@@ -45,7 +45,7 @@ public final class Installation {
         Stream.of(List.of(WORKSTATION), CONTROLLERS, BROKERS)
                 .flatMap(List::stream)
                 .forEach(machine -> installSoftware(machine, checkout));
-        writeConfiguration(checkout);
+        writeConfiguration();
         setUpTools(WORKSTATION);
         startControllers();
         startNameServers();
@@ -74,7 +74,7 @@ public final class Installation {
         site.run(machine, "rm -f mqcontroller-*; cp '" + checkout + "'/archive/target/mqcontroller-*.tar.gz* .");
     }
 
-    private void writeConfiguration(Path checkout) {
+    private void writeConfiguration() {
         Procedure steps = manual.open("install.md#write-the-configuration");
         steps.next("broker-safe.conf").run();
         ControllerCluster.LONG_TIMEOUTS.forEach(
@@ -89,9 +89,7 @@ public final class Installation {
                 "masterLeaseMode must be");
         site.run(WORKSTATION, "mv broker.conf.correct broker.conf");
         check.run();
-        String init = steps.next("security init").text();
-        // 0.5.0 lacks the option.
-        site.run(WORKSTATION, checkout.equals(Checkout.root()) ? init : init.replace(" --require-tls", ""));
+        steps.next("security init").run();
     }
 
     void setUpTools(String machine) {

@@ -159,7 +159,7 @@ class ReleaseCheckIT {
         assertContains(run(home, 0, "-c", file, "--check"), "certificates were not checked", "found nothing");
         assertContains(run(home, REJECTED, "-c", file), "needs tls.server.certPath");
         assertContains(run(home, 0, "-c", file, "--pad-queues"), "the store is ready");
-        assertContains(run(home, 0, "-c", file, "--reset-store"), "the rest of the store is in");
+        assertContains(run(home, REJECTED, "-c", file, "--reset-store"), "lacks no part");
         String plaintext = configuration(Map.of("replicationTls", "enforcing"));
         assertContains(run(home, REJECTED, "-c", plaintext, "--check"), "needs useTLS=true");
     }

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 class BrokerAuthorizationIT {
     private static final String AUTH = "org.apache.rocketmq.auth.";
     private static final int SUCCESS = 0;
+    private static final int SYSTEM_ERROR = 1;
     private static final int NO_PERMISSION = 16;
     private static final int VIEW_MESSAGE = 33;
     private static final int CREATE_USER = 3001;
@@ -217,7 +218,7 @@ class BrokerAuthorizationIT {
                         == 0);
         assertEquals(rejection, denied.send(first, "denied").code());
         assertStoredAsFromOutside(cluster, first, second);
-        assertARepetitionIsAuthorizedAndJoinsItsCopy(second, denied, rejection);
+        assertARepetitionIsAuthorizedAndJoinsItsCopy(second, denied);
 
         cluster.awaitAllInSync();
         List<ProcessHandle> withCompanion = second.processes();
@@ -231,8 +232,8 @@ class BrokerAuthorizationIT {
         }
     }
 
-    private static void assertARepetitionIsAuthorizedAndJoinsItsCopy(
-            Broker master, ApplicationClient denied, int rejection) throws Exception {
+    private static void assertARepetitionIsAuthorizedAndJoinsItsCopy(Broker master, ApplicationClient denied)
+            throws Exception {
         Map<String, String> fields = new HashMap<>(ApplicationClient.SEND_FIELDS);
         fields.put("properties", "UNIQ_KEY\1repeated");
         String id = ALLOWED.call(master, ApplicationClient.SEND_MESSAGE, fields, "once")
@@ -243,7 +244,12 @@ class BrokerAuthorizationIT {
         RemotingFrame joined = ALLOWED.repeat(master, offset, fields, "once");
         assertEquals(SUCCESS, joined.code(), joined.remark());
         assertEquals(id, joined.fields().get("msgId"));
-        assertEquals(rejection, denied.repeat(master, offset, fields, "once").code());
+
+        // The first attempt may be stored, so the verdict is only the reason of an unknown outcome.
+        RemotingFrame rejected = denied.repeat(master, offset, fields, "once");
+        assertEquals(SYSTEM_ERROR, rejected.code());
+        String verdict = denied.send(master, "denied").remark();
+        assertTrue(rejected.remark().endsWith("its repetition failed: " + verdict), rejected.remark());
     }
 
     private static void assertStoredAsFromOutside(TestCluster cluster, Broker through, Broker master) throws Exception {

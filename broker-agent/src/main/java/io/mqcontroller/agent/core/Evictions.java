@@ -128,25 +128,32 @@ final class Evictions {
             straggling.values().forEach(slave -> slave.restartMeasurement(shared.nowMs));
             late.restartMeasurement();
         }
+        measureOverload();
+        watches.forEach(late::observe);
+        List<Long> remote = remoteMembers();
+        compareLogs(remote);
+        compareMetadata(remote);
+    }
+
+    private void compareLogs(List<Long> remote) {
         long target = evictsStragglers()
                 ? CommitRule.offsetWithCopies(floor(), shared.report.maxOffset(), offsetsOf(members))
                 : CommitRule.NOTHING;
-        List<Long> remote = remoteMembers();
         long remoteTarget = Math.min(target, offsetsOf(remote).stream().reduce(CommitRule.NOTHING, Math::max));
+        watches.forEach((id, watch) -> straggling(id)
+                .observeLog(
+                        watch.confirmedOffset(),
+                        remote.contains(id) ? remoteTarget : target,
+                        2 * overloadMs,
+                        shared.nowMs));
+    }
+
+    private void compareMetadata(List<Long> remote) {
         long usualLagMs = evictsStragglers() ? metadataLagOfBest(floor() - 1, members) : Long.MAX_VALUE;
-        measureOverload();
         long remoteLagMs = Math.max(usualLagMs, metadataLagOfBest(1, remote));
-        watches.forEach(late::observe);
-        watches.forEach((id, watch) -> {
-            boolean isRemote = remote.contains(id);
-            straggling(id)
-                    .observe(
-                            watch.confirmedOffset(),
-                            isRemote ? remoteTarget : target,
-                            watch.metadataLagMs() - (isRemote ? remoteLagMs : usualLagMs),
-                            2 * overloadMs,
-                            shared.nowMs);
-        });
+        watches.forEach((id, watch) -> straggling(id)
+                .observeMetadata(
+                        watch.metadataLagMs() - (remote.contains(id) ? remoteLagMs : usualLagMs), shared.nowMs));
     }
 
     /** Overload, or a stall that all replicas share, ends for one slave sooner than for another. A lag of two samples is normal. */
@@ -161,9 +168,12 @@ final class Evictions {
         overloadMs = Math.max(0, Math.min(limitMs, Math.max(fadedMs, lagMs - 2 * limitMs / SAMPLES_PER_LIMIT)));
     }
 
-    /** The lag that this many of the slaves do not exceed. */
+    /** The lag that this many of the slaves do not exceed. One that leaves for its log sets no standard, or both would leave. */
     private long metadataLagOfBest(int count, List<Long> slaves) {
-        return comparable(slaves)
+        List<Long> staying = slaves.stream()
+                .filter(id -> !straggling(id).isOverdueWithLog(shared.nowMs))
+                .toList();
+        return comparable(staying)
                 .mapToLong(SlaveWatch::metadataLagMs)
                 .sorted()
                 .skip(count - 1L)

@@ -32,12 +32,12 @@ final class LateSlaves {
     void observe(long slave, SlaveWatch watch) {
 
         of(slave)
-                .observe(
+                .observeLog(
                         watch.confirmedOffset(),
                         applies() ? shared.report.storedOffset() : CommitRule.NOTHING,
-                        applies() ? watch.metadataLagMs() : 0,
                         shared.isAlive(slave) ? (LIVE_SLAVE_LIMITS - 1) * limitMs : 0,
                         shared.nowMs);
+        of(slave).observeMetadata(applies() ? watch.metadataLagMs() : 0, shared.nowMs);
     }
 
     void restartMeasurement() {

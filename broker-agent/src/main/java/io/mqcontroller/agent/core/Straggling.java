@@ -24,11 +24,9 @@ final class Straggling {
 
     /**
      * @param target what enough other members have confirmed
-     * @param metadataLagMs how much longer than enough other members it has lacked a change that a client waits for
      * @param graceMs is added to the limit
      */
-    void observe(long confirmed, long target, long metadataLagMs, long graceMs, long nowMs) {
-        this.metadataLagMs = metadataLagMs;
+    void observeLog(long confirmed, long target, long graceMs, long nowMs) {
         this.graceMs = graceMs;
         if (confirmed >= target) {
             lackedOffset = CommitRule.NOTHING;
@@ -36,6 +34,15 @@ final class Straggling {
             lackedOffset = target;
             lackedSinceMs = nowMs;
         }
+    }
+
+    /**
+     * Follows each {@link #observeLog}.
+     *
+     * @param lagMs how much longer than enough other members it has lacked a change that a client waits for
+     */
+    void observeMetadata(long lagMs, long nowMs) {
+        metadataLagMs = lagMs;
         if (backsOff(nowMs) && isOverdue(nowMs)) {
             beginBackoff(nowMs);
         }
@@ -50,10 +57,13 @@ final class Straggling {
         return lackedOffset != CommitRule.NOTHING;
     }
 
+    boolean isOverdueWithLog(long nowMs) {
+        return lags() && nowMs - lackedSinceMs >= limitMs + graceMs;
+    }
+
     boolean isOverdue(long nowMs) {
-        long allowedMs = limitMs + graceMs;
-        return (lags() && nowMs - lackedSinceMs >= allowedMs)
-                || (metadataLagMs > 0 && metadataLagMs >= allowedMs && nowMs - limitMs >= measuredSinceMs);
+        return isOverdueWithLog(nowMs)
+                || (metadataLagMs > 0 && metadataLagMs >= limitMs + graceMs && nowMs - limitMs >= measuredSinceMs);
     }
 
     /** A repeated request for the same eviction counts once. */

@@ -51,6 +51,19 @@ class EvictionsTest {
         assertEquals(ids(1, 2), delayMetadata(14_900, 15_000));
     }
 
+    @Test
+    void ofASlaveThatDelaysTheLogAndOneThatDelaysMetadataOneStays() {
+        long stalledAt = agent.maxOffset++;
+        for (long ms = 0; ms < 1_000; ms += STEP_MS) {
+            agent.slaves =
+                    List.of(new SlaveProgress(2, true, agent.maxOffset, false, true, -1, ms), slave(3, stalledAt));
+            if (agent.after(STEP_MS).asks(AlterSyncStateSet.class)) {
+                break;
+            }
+        }
+        assertEquals(ids(1, 2), agent.request(AlterSyncStateSet.class).newSet());
+    }
+
     /** Returns the set that the master wants. */
     private Set<Long> delayMetadata(long secondMs, long thirdMs) {
         agent.slaves = List.of(

@@ -24,6 +24,9 @@ public final class ConfirmedChangeSurvives implements Invariant {
     private final SortedMap<GroupKey, SortedMap<String, Confirmed>> confirmed = new TreeMap<>();
     private final SortedSet<GroupKey> givenUp = new TreeSet<>();
     private final SortedSet<String> unheard = new TreeSet<>();
+    /** An epoch, because a deposed master can confirm a change after its successors have begun. */
+    private final SortedMap<GroupKey, Integer> promisedFromEpoch = new TreeMap<>();
+
     private final boolean unclean;
 
     ConfirmedChangeSurvives(List<? extends Broker> brokers, boolean unclean) {
@@ -77,7 +80,7 @@ public final class ConfirmedChangeSurvives implements Invariant {
     public void onMaster(Broker broker) {
         if (unheard.remove(broker.name())) {
             // It may also lack the record of a deletion, and then takes the entry back from a slave.
-            of(broker).clear();
+            promisedFromEpoch.merge(broker.group(), broker.roleEpoch(), Math::max);
         }
         check(broker);
     }
@@ -92,8 +95,9 @@ public final class ConfirmedChangeSurvives implements Invariant {
         }
     }
 
-    private static boolean lacks(Broker broker, Confirmed change) {
-        return broker.hasEntry(change.key) != change.exists;
+    private boolean lacks(Broker broker, Confirmed change) {
+        return change.epoch >= promisedFromEpoch.getOrDefault(broker.group(), 0)
+                && broker.hasEntry(change.key) != change.exists;
     }
 
     private SortedMap<String, Confirmed> of(Broker broker) {

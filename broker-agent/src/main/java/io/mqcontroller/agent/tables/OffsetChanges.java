@@ -102,10 +102,11 @@ public final class OffsetChanges {
         this.histories = histories;
         this.maxPageBytes = maxPageBytes;
         this.maxGone = maxGone;
-        begin();
+        beginHistory();
     }
 
-    private void begin() {
+    /** Makes each slave fetch all offsets again. */
+    synchronized void beginHistory() {
         known.clear();
         order.clear();
         gone = 0;
@@ -147,7 +148,7 @@ public final class OffsetChanges {
 
     private void look() {
         if (gone > maxGone) {
-            begin();
+            beginHistory();
         }
         Map<String, ? extends Map<Integer, Long>> now = table.get();
         Comparison comparison = new Comparison();

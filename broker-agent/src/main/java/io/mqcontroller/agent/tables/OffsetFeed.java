@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.tables;
 
 import io.mqcontroller.agent.core.ledger.SlaveLedger;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -15,6 +17,9 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Serves the changes of a master's consumer offsets. A response waits for as long as the slave says, so that each slave always has a
  * request open, and learns immediately that a hand-over has begun. All work is done in {@link #step}; the other methods are for any thread.
+ *
+ * <p>Between two terms the broker may truncate its log. A slave that has not heard of that would take offsets that count other messages
+ * than its own. So only a master responds, and each term has its own history.
  */
 @NullMarked
 public final class OffsetFeed {
@@ -32,14 +37,16 @@ public final class OffsetFeed {
     private final OffsetChanges offsets;
     private final SharedLedger slaves;
     private final Runnable wake;
-    private final Queue<Poll> arrived = new ConcurrentLinkedQueue<>();
-    private final List<Poll> polls = new ArrayList<>();
+    private final Queue<Poll<?>> arrived = new ConcurrentLinkedQueue<>();
+    private final List<Poll<?>> polls = new ArrayList<>();
+    private long servedTerm = SlaveLedger.NO_TERM;
     private volatile long tookMs;
 
     /** @param handOver the page has all that was committed before this hand-over began */
     public record Changes(OffsetChanges.Page page, long handOver) {}
 
-    private record Poll(ChangesRequest request, CompletableFuture<Changes> response, long dueMs) {}
+    private record Poll<R>(
+            ChangesRequest request, Function<Changes, R> reply, CompletableFuture<R> response, long dueMs) {}
 
     /**
      * @param table see {@link OffsetChanges}
@@ -57,25 +64,28 @@ public final class OffsetFeed {
 
     /**
      * @param followsTables see {@link SlaveLedger#onOffsetsRequested}
-     * @param response is completed within a step, so its actions can read the end of the log after the offsets
+     * @param reply runs within a step, so it can read the end of the log after the offsets
+     * @return fails with an {@link IOException} if the broker is not master by then
      */
-    public void serve(ChangesRequest request, boolean followsTables, CompletableFuture<Changes> response) {
+    public <R> CompletableFuture<R> serve(ChangesRequest request, boolean followsTables, Function<Changes, R> reply) {
         slaves.tell(ledger -> ledger.onOffsetsRequested(request.brokerId(), request.handOver(), followsTables));
         long waitMs = request.waitMs() > 0 ? Math.min(MAX_WAIT_MS, Math.max(request.waitMs(), REST * tookMs)) : 0;
-        arrived.add(new Poll(request, response, slaves.nowMs() + waitMs));
+        CompletableFuture<R> response = new CompletableFuture<>();
+        arrived.add(new Poll<>(request, reply, response, slaves.nowMs() + waitMs));
         wake.run();
+        return response;
     }
 
     /** Responds to the requests that are due. Returns the milliseconds until the next step. For one thread at a time. */
     public long step() {
-        for (Poll poll = arrived.poll(); poll != null; poll = arrived.poll()) {
+        for (Poll<?> poll = arrived.poll(); poll != null; poll = arrived.poll()) {
             polls.add(poll);
         }
         // Before the offsets are read, so that a response has all changes that precede its number.
         long handOver = polls.isEmpty() ? SlaveLedger.NO_HAND_OVER : slaves.ask(SlaveLedger::handOver);
         long nextMs = slaves.nowMs() + IDLE_MS;
-        for (Iterator<Poll> all = polls.iterator(); all.hasNext(); ) {
-            Poll poll = all.next();
+        for (Iterator<Poll<?>> all = polls.iterator(); all.hasNext(); ) {
+            Poll<?> poll = all.next();
             if (poll.request().handOver() != handOver || poll.dueMs() <= slaves.nowMs()) {
                 all.remove();
                 respond(poll, handOver);
@@ -86,14 +96,27 @@ public final class OffsetFeed {
         return Math.max(0, nextMs - slaves.nowMs());
     }
 
-    private void respond(Poll poll, long handOver) {
+    private <R> void respond(Poll<R> poll, long handOver) {
         try {
+            long term = currentTerm();
+            if (term != servedTerm) {
+                servedTerm = term;
+                offsets.beginHistory();
+            }
             long beganMs = slaves.nowMs();
             OffsetChanges.Page page = offsets.since(poll.request().known());
             tookMs = slaves.nowMs() - beganMs;
-            poll.response().complete(new Changes(page, handOver));
-        } catch (RuntimeException e) {
+            R reply = poll.reply().apply(new Changes(page, handOver));
+            if (term == SlaveLedger.NO_TERM || term != currentTerm()) {
+                throw new IOException("this broker is no longer master");
+            }
+            poll.response().complete(reply);
+        } catch (IOException | RuntimeException e) {
             poll.response().completeExceptionally(e);
         }
+    }
+
+    private long currentTerm() {
+        return slaves.ask(SlaveLedger::term);
     }
 }

@@ -56,7 +56,7 @@ public final class OffsetFollower<P> implements Follower {
     private long rewindsFetched;
     private boolean caughtUp;
 
-    /** Whether the master's last response continues the offsets that were taken, so that the master has not restarted since. */
+    /** Whether the master's last response continues the offsets that were taken, which proves that it has been master ever since. */
     private boolean sameHistory = true;
 
     /** The update that waits for the log; null: none. */
@@ -293,6 +293,8 @@ public final class OffsetFollower<P> implements Follower {
         return after(response, () -> {
             Reading<Map<String, Map<Integer, Long>>, P> reading = Follower.resultOf(response);
             fetches.onCopied(beganMs, now());
+            // Such a broker responds in any role, and does not tell of a restart.
+            sameHistory = false;
             Runnable take = () -> {
                 store.apply(reading.offsets());
                 // Such a master does not tell which resets are still pending.
@@ -347,7 +349,7 @@ public final class OffsetFollower<P> implements Follower {
         });
     }
 
-    /** Until copying has begun, or has resumed after the master's restart, the log may hold what the master does not have. */
+    /** Until copying has begun, or has resumed after a break in the master's history, the log may hold what the master does not have. */
     private long copiedEnd() {
         return (complete && sameHistory) || log.isReplicating() ? log.end() : -1;
     }

@@ -47,10 +47,11 @@ public final class TableWarmUp {
             slaves.resign();
         }
         OffsetFeed offsets = new OffsetFeed(() -> Map.of(NAME, Map.of(0, 1L)), () -> 1, slaves, () -> {});
-        CompletableFuture<OffsetFeed.Changes> changes = new CompletableFuture<>();
-        offsets.serve(new ChangesRequest(NAME, NAME, SLAVE_ID, Revision.NONE, 0, 0), true, changes);
+        slaves.lead();
+        CompletableFuture<OffsetChanges.Page> page = offsets.serve(
+                new ChangesRequest(NAME, NAME, SLAVE_ID, Revision.NONE, 0, 0), true, OffsetFeed.Changes::page);
         offsets.step();
-        ChangesReply.parse(new ChangesReply(changes.join().page(), "", "", 0).toBytes());
+        ChangesReply.parse(new ChangesReply(page.join(), "", "", 0).toBytes());
         return joined;
     }
 

@@ -161,6 +161,9 @@ final class SimMetadata {
         boolean overdue = broker.nowMs() - connectedMs > TABLES_WITHIN_MS;
         if (requestedMs == null ? overdue || !broker.writes().waitsFor(id) : overdue && requestedMs < connectedMs) {
             unheard.add(id);
+        }
+        // The ledger keeps that verdict until the slave's next request, also over later connections.
+        if (unheard.contains(id)) {
             simulation.invariants().onSlaveUnheard(slave);
         }
         return simulation.mutant().standing(ledger.review(id, connection, learner));
@@ -272,10 +275,8 @@ final class SimMetadata {
             return notMaster();
         }
         offsetRequests.put(request.brokerId(), new OffsetRequest(slave, life, broker.nowMs()));
-        CompletableFuture<OffsetFeed.Changes> changes = new CompletableFuture<>();
-        offsetFeed.serve(request, true, changes);
-        return changes.thenApply(
-                found -> Optional.of(reading(new ChangesReply(found.page(), "", "", found.handOver()))));
+        return offsetFeed.serve(
+                request, true, found -> Optional.of(reading(new ChangesReply(found.page(), "", "", found.handOver()))));
     }
 
     OffsetFollower.Reading<Map<String, Map<Integer, Long>>, SimOffsets.Progress> allOffsets() {

@@ -33,6 +33,10 @@ class OffsetFollowerTest
     private long reportedHandOver;
     private boolean compared = true;
     private boolean requested;
+    private boolean hasAgent = true;
+    private boolean replicating = true;
+    private CompletableFuture<OffsetFollower.Reading<Map<String, Map<Integer, Long>>, Long>> allOffsets =
+            new CompletableFuture<>();
     private CompletableFuture<Optional<OffsetFollower.Reading<ChangesReply, Long>>> response =
             new CompletableFuture<>();
     private final OffsetFollower<Long> follower = new OffsetFollower<>(this, this, this, this, () -> nowMs, ms -> {});
@@ -68,6 +72,19 @@ class OffsetFollowerTest
         history++;
         respond(120, 120);
         assertEquals(List.of(120L), taken);
+    }
+
+    @Test
+    void aMasterWithoutAnAgentIsFollowedOnlyWhileItsLogArrives() throws IOException {
+        hasAgent = false;
+        fetch(100, 100);
+        replicating = false;
+        // It may have truncated its log, and replicated another master's since.
+        fetch(80, 100);
+        assertEquals(List.of(100L), taken);
+        replicating = true;
+        fetch(80, 80);
+        assertEquals(List.of(100L, 80L), taken);
     }
 
     @Test
@@ -115,6 +132,19 @@ class OffsetFollowerTest
                 new OffsetChanges.Page(new Revision(history, mastersEnd), Map.of("t@g", Map.of(0, mastersEnd)), true);
         response.complete(Optional.of(
                 new OffsetFollower.Reading<>(new ChangesReply(page, "", "", mastersHandOver), mastersEnd, mastersEnd)));
+        stepUntilRequested();
+    }
+
+    /** The same for a master without an agent. */
+    private void fetch(long mastersEnd, long copied) throws IOException {
+        copiedEnd = copied;
+        stepUntilRequested();
+        requested = false;
+        allOffsets.complete(new OffsetFollower.Reading<>(Map.of("t@g", Map.of(0, mastersEnd)), mastersEnd, mastersEnd));
+        stepUntilRequested();
+    }
+
+    private void stepUntilRequested() throws IOException {
         while (!requested) {
             if (follower.step() instanceof Follower.Pause pause) {
                 nowMs += pause.ms();
@@ -125,6 +155,9 @@ class OffsetFollowerTest
     @Override
     public CompletableFuture<Optional<OffsetFollower.Reading<ChangesReply, Long>>> changes(
             Revision known, long handOver, int waitMs) {
+        if (!hasAgent) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
         requested = true;
         reportedHandOver = handOver;
         response = new CompletableFuture<>();
@@ -133,7 +166,10 @@ class OffsetFollowerTest
 
     @Override
     public CompletableFuture<OffsetFollower.Reading<Map<String, Map<Integer, Long>>, Long>> allOffsets() {
-        throw new AssertionError("the master has an agent");
+        assertFalse(hasAgent);
+        requested = true;
+        allOffsets = new CompletableFuture<>();
+        return allOffsets;
     }
 
     @Override
@@ -194,7 +230,7 @@ class OffsetFollowerTest
 
     @Override
     public boolean isReplicating() {
-        return true;
+        return replicating;
     }
 
     @Override

@@ -6,9 +6,8 @@ import io.mqcontroller.agent.tables.ChangesRequest;
 import io.mqcontroller.agent.tables.OffsetFeed;
 import io.mqcontroller.agent.tables.SharedLedger;
 import io.netty.channel.ChannelHandlerContext;
+import java.io.IOException;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.broker.BrokerController;
@@ -47,16 +46,14 @@ final class ChangesServer implements NettyRequestProcessor {
         if (!mistake.isEmpty()) {
             return RemotingCommand.createResponseCommand(ResponseCode.SYSTEM_ERROR, mistake);
         }
-        CompletableFuture<OffsetFeed.Changes> changes = new CompletableFuture<>();
-        changes.thenApply(this::responseWith)
+        Map<String, String> fields = request.getExtFields();
+        feed.serve(asked, fields != null && fields.containsKey(MasterRequests.FOLLOWS_ENTRIES), this::responseWith)
                 .exceptionally(failure -> responseTo(failure, asked.brokerId()))
                 .thenAccept(response -> {
                     response.setOpaque(request.getOpaque());
                     response.markResponseType();
                     ctx.writeAndFlush(response);
                 });
-        Map<String, String> fields = request.getExtFields();
-        feed.serve(asked, fields != null && fields.containsKey(MasterRequests.FOLLOWS_ENTRIES), changes);
         return null;
     }
 
@@ -93,9 +90,11 @@ final class ChangesServer implements NettyRequestProcessor {
     }
 
     private static RemotingCommand responseTo(Throwable failure, long slave) {
-        Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
-        LOG.warn("agent: cannot compare the broker metadata for replica " + slave, cause);
-        return RemotingCommand.createResponseCommand(ResponseCode.SYSTEM_ERROR, cause.toString());
+        if (failure instanceof IOException demoted) {
+            return RemotingCommand.createResponseCommand(ResponseCode.SYSTEM_ERROR, demoted.getMessage());
+        }
+        LOG.warn("agent: cannot compare the broker metadata for replica " + slave, failure);
+        return RemotingCommand.createResponseCommand(ResponseCode.SYSTEM_ERROR, failure.toString());
     }
 
     /** Older agents copy a whole table when its version differs from theirs. */

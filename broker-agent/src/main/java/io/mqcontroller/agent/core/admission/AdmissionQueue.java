@@ -86,6 +86,7 @@ public final class AdmissionQueue<R extends ClientRequest> {
         long retryAtMs = nowMs;
         Verdict state = Verdict.HOLD;
         String forwardedTo = "";
+        long returnsBefore;
 
         Entry(R request) {
             this.request = request;
@@ -107,6 +108,9 @@ public final class AdmissionQueue<R extends ClientRequest> {
 
         /** Whether one of them has come back, so that the others may come back too. */
         boolean returned;
+
+        /** How many have come back. */
+        long returns;
 
         Lane(Object key) {
             this.key = key;
@@ -213,6 +217,7 @@ public final class AdmissionQueue<R extends ClientRequest> {
         }
         if (entry.state == Verdict.FORWARD) {
             laneOf(request).returned = true;
+            laneOf(request).returns++;
             targetTakesSends &= !entry.forwardedTo.equals(target);
             if (failsFast(entry)) {
                 end(entry, Verdict.REJECT_NO_MASTER);
@@ -262,6 +267,15 @@ public final class AdmissionQueue<R extends ClientRequest> {
     public boolean isServingSends() {
         return unfinished.values().stream()
                 .anyMatch(entry -> entry.state == Verdict.SERVE && entry.request.type() == Type.SEND);
+    }
+
+    /**
+     * Whether a request may still leave as it was decided. If another of its connection has come back since, it would overtake that one:
+     * the companion of a killed master accepts a new connection at the same address.
+     */
+    public boolean isInTurn(R request) {
+        Entry entry = unfinished.get(request);
+        return entry == null || entry.state != Verdict.FORWARD || entry.returnsBefore == laneOf(request).returns;
     }
 
     public int unfinishedSends() {
@@ -418,6 +432,7 @@ public final class AdmissionQueue<R extends ClientRequest> {
         }
         if (verdict == Verdict.FORWARD) {
             entry.forwardedTo = target;
+            entry.returnsBefore = lane.returns;
             lane.lastTarget = target;
             lane.lastForwardedMs = nowMs;
         }

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.netty.channel.ChannelHandlerContext;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 
 /** Sends a client's request to another broker, which authenticates and authorizes it as if the client had sent it there. */
@@ -9,10 +10,21 @@ public interface Forwarder {
     /**
      * Does not wait for the broker; may wait for the name service.
      *
+     * @param inTurn is asked right before the request joins a connection, after the failures of all earlier connections were reported
      * @return the response; fails with {@link NotSentException} if the broker cannot have received the request
      */
     CompletableFuture<RemotingCommand> forward(
-            ChannelHandlerContext client, RemotingCommand request, String broker, long timeoutMs);
+            ChannelHandlerContext client,
+            RemotingCommand request,
+            String broker,
+            long timeoutMs,
+            BooleanSupplier inTurn);
+
+    /** The same for a request whose order does not matter. */
+    default CompletableFuture<RemotingCommand> forward(
+            ChannelHandlerContext client, RemotingCommand request, String broker, long timeoutMs) {
+        return forward(client, request, broker, timeoutMs, () -> true);
+    }
 
     /** Opens this client's connection to a broker, and completes when the broker responds on it. May wait for the name service. */
     CompletableFuture<Void> connect(ChannelHandlerContext client, String broker);

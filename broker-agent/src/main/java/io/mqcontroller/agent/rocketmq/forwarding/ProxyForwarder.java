@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -86,7 +87,7 @@ public final class ProxyForwarder implements Forwarder {
 
     @Override
     public CompletableFuture<RemotingCommand> forward(
-            ChannelHandlerContext ctx, RemotingCommand request, String broker, long timeoutMs) {
+            ChannelHandlerContext ctx, RemotingCommand request, String broker, long timeoutMs, BooleanSupplier inTurn) {
         CompletableFuture<RemotingCommand> response =
                 new CompletableFuture<RemotingCommand>().orTimeout(timeoutMs, TimeUnit.MILLISECONDS);
         RemotingCommand copy = copyOf(request);
@@ -95,12 +96,13 @@ public final class ProxyForwarder implements Forwarder {
         Runnable stamp = () ->
                 copy.setRemark(REMAINING_PREFIX + Math.max(0, -Clock.msSince(dueNanos)) + RepeatedSend.markOf(request));
         boolean oneWay = request.isOnewayRPC();
-        withUpstream(
-                ctx.channel(),
-                broker,
-                oneWay,
-                response,
-                upstream -> upstream.send(new UpstreamConnection.Outgoing(copy, oneWay, stamp), response));
+        withUpstream(ctx.channel(), broker, oneWay, response, upstream -> {
+            if (inTurn.getAsBoolean()) {
+                upstream.send(new UpstreamConnection.Outgoing(copy, oneWay, stamp), response);
+            } else {
+                response.completeExceptionally(new NotSentException("an earlier request has to be repeated first"));
+            }
+        });
         return response;
     }
 

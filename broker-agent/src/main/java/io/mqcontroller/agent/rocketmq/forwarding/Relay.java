@@ -134,7 +134,8 @@ final class Relay {
                 .map(tip -> RepeatedSend.of(write.request(), tip))
                 .orElse(write.request());
         long timeoutMs = write.deadlineMs() - nowMs.getAsLong();
-        CompletableFuture<RemotingCommand> pending = forwarder.forward(client, request, master, timeoutMs);
+        CompletableFuture<RemotingCommand> pending =
+                forwarder.forward(client, request, master, timeoutMs, () -> admission.isInTurn(write));
         if (timeoutMs > HOLD_MS) {
             steps.offerAfter(HOLD_MS, () -> failOnceReplaced(pending, master));
         }

@@ -126,6 +126,10 @@ public final class RequestAdmission {
         return queue.isServingSends();
     }
 
+    synchronized boolean isInTurn(Call forwarded) {
+        return queue.isInTurn(forwarded);
+    }
+
     synchronized int unfinishedSends() {
         return queue.unfinishedSends();
     }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -48,7 +49,11 @@ class PreconnectionTest implements Forwarder {
 
     @Override
     public CompletableFuture<RemotingCommand> forward(
-            ChannelHandlerContext client, RemotingCommand request, String broker, long timeoutMs) {
+            ChannelHandlerContext client,
+            RemotingCommand request,
+            String broker,
+            long timeoutMs,
+            BooleanSupplier inTurn) {
         throw new AssertionError("a preparation forwards nothing");
     }
 

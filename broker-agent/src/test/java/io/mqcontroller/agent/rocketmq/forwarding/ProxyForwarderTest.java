@@ -184,6 +184,27 @@ class ProxyForwarderTest {
     }
 
     @Test
+    void aRequestThatIsQueuedBehindAFailureCanStillBeHeldBack() throws Exception {
+        try (Socket client = client("")) {
+            Received direct = next();
+            CompletableFuture<RemotingCommand> earlier = forward(plain, direct);
+            next().ctx().close();
+            await().atMost(TIMEOUT_MS, TimeUnit.MILLISECONDS).until(earlier::isDone);
+
+            CompletableFuture<RemotingCommand> later = plain.forward(
+                    direct.ctx(),
+                    direct.request(),
+                    "127.0.0.1:" + server.localListenPort(),
+                    TIMEOUT_MS,
+                    () -> !earlier.isDone());
+            assertInstanceOf(
+                    Forwarder.NotSentException.class,
+                    assertThrows(ExecutionException.class, later::get).getCause());
+            assertTrue(client.isConnected() && RECEIVED.isEmpty());
+        }
+    }
+
+    @Test
     void aWithdrawnPopGetsTheResponseThatIsOnItsWay() throws Exception {
         try (Socket client = client("")) {
             Received direct = next();

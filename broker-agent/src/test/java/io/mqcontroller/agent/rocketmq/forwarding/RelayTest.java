@@ -62,6 +62,27 @@ class RelayTest extends RoutingFixture {
     }
 
     @Test
+    void aSendThatHasNotLeftYetDoesNotOvertakeOneThatComesBack() throws Exception {
+        follow(true);
+        arrive(send());
+        List<RemotingCommand> sends = List.of(arrive(send()), arrive(send()));
+        next(forwarded).respond(ResponseCode.SUCCESS);
+        Forwarded earlier = next(forwarded);
+        Forwarded later = next(forwarded);
+        assertTrue(later.inTurn().getAsBoolean());
+
+        earlier.respond(REFUSED);
+        await().until(() -> !later.inTurn().getAsBoolean());
+        later.response().completeExceptionally(new Forwarder.NotSentException("not in turn"));
+        for (RemotingCommand send : sends) {
+            Forwarded again = nextRetry();
+            assertSame(send, again.request());
+            assertTrue(again.inTurn().getAsBoolean());
+            again.respond(ResponseCode.SUCCESS);
+        }
+    }
+
+    @Test
     void aRejectedSendGoesToTheMasterOfANewLookup() throws Exception {
         listedMaster = Optional.of("10.0.0.3:10911");
         arrive(send());

@@ -26,6 +26,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.netty.RequestTask;
@@ -82,7 +83,11 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
     volatile boolean closedToConsumers;
 
     record Forwarded(
-            RemotingCommand request, String broker, long timeoutMs, CompletableFuture<RemotingCommand> response) {
+            RemotingCommand request,
+            String broker,
+            long timeoutMs,
+            BooleanSupplier inTurn,
+            CompletableFuture<RemotingCommand> response) {
         void respond(int code) {
             response.complete(RemotingCommand.createResponseCommand(code, null));
         }
@@ -231,8 +236,12 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
 
     @Override
     public CompletableFuture<RemotingCommand> forward(
-            ChannelHandlerContext client, RemotingCommand request, String broker, long timeoutMs) {
-        Forwarded sent = new Forwarded(request, broker, timeoutMs, new CompletableFuture<>());
+            ChannelHandlerContext client,
+            RemotingCommand request,
+            String broker,
+            long timeoutMs,
+            BooleanSupplier inTurn) {
+        Forwarded sent = new Forwarded(request, broker, timeoutMs, inTurn, new CompletableFuture<>());
         forwarded.add(sent);
         return sent.response();
     }

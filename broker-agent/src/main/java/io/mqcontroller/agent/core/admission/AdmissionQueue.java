@@ -464,10 +464,16 @@ public final class AdmissionQueue<R extends ClientRequest> {
                 capacity.onEnd(
                         served,
                         nowMs - Math.max(entry.arrivedMs, availableSinceMs),
+                        ownBudgetMs(entry),
                         limits.budgetMs().getAsLong(),
                         nowMs);
             }
         }
+    }
+
+    private long ownBudgetMs(Entry entry) {
+        long knownMs = entry.request.hasKnownTimeout() ? entry.request.deadlineMs() - entry.arrivedMs : 0;
+        return Math.max(knownMs, limits.budgetMs().getAsLong());
     }
 
     private void move(Entry entry, Verdict state) {

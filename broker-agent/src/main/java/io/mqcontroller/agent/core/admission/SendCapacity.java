@@ -13,11 +13,14 @@ final class SendCapacity {
     private int finishedBefore;
     private int finished;
 
-    /** @param tookMs without the time in which the master accepted no writes */
-    void onEnd(boolean served, long tookMs, long budgetMs, long nowMs) {
+    /**
+     * @param tookMs without the time in which the master accepted no writes
+     * @param ownBudgetMs the time that this send had, which exceeds {@code budgetMs} if its producer is known to wait longer
+     */
+    void onEnd(boolean served, long tookMs, long ownBudgetMs, long budgetMs, long nowMs) {
         advance(budgetMs, nowMs);
         finished += served ? 1 : 0;
-        if (tookMs >= budgetMs * 3 / 4) {
+        if (tookMs >= ownBudgetMs * 3 / 4) {
             overloadedUntilMs = nowMs + periodMs(budgetMs);
         }
     }

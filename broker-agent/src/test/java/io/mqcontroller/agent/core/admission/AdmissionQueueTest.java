@@ -31,7 +31,7 @@ class AdmissionQueueTest {
             new AdmissionQueue<>(new AdmissionQueue.Limits(2, MAX_REQUESTS, MAX_BYTES, () -> BUDGET_MS));
     private long nowMs;
 
-    /** @param name begins with the letter of its connection */
+    /** @param name begins with the letter of its connection; that of a producer with a known timeout is k */
     private record Request(String name, Type type, Origin origin, long bytes, long deadlineMs)
             implements ClientRequest {
         @Override
@@ -42,6 +42,11 @@ class AdmissionQueueTest {
         @Override
         public boolean isAbandoned() {
             return false;
+        }
+
+        @Override
+        public boolean hasKnownTimeout() {
+            return name.startsWith("k");
         }
     }
 
@@ -224,6 +229,24 @@ class AdmissionQueueTest {
         pass(AdmissionQueue.ELECTION_NOTICE_MS, FORWARDING);
         arrive("a2", Type.SEND, Origin.FORMER_MASTER, 1);
         assertEquals("", run(), "it may have been elected again");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2500, 2000, false", "14500, 2000, true", "14500, 11000, false"})
+    void aMasterIsOverloadedOnceASendHasNeededMostOfItsOwnTime(long budgetMs, long tookMs, boolean admits) {
+        AdmissionQueue<Request> roomy =
+                new AdmissionQueue<>(new AdmissionQueue.Limits(2, 1_000, 1_000, () -> BUDGET_MS));
+        roomy.advance(0, WRITABLE);
+        Request slow = new Request("k0", Type.SEND, Origin.CLIENT, 1, budgetMs);
+        roomy.onArrival(slow);
+        roomy.advance(tookMs, WRITABLE);
+        roomy.onFinished(slow);
+
+        for (int i = 1; i <= 2 * SendCapacity.MIN_UNFINISHED; i++) {
+            roomy.onArrival(new Request("k" + i, Type.SEND, Origin.CLIENT, 1, tookMs + budgetMs));
+        }
+        assertEquals(
+                admits, roomy.takeDecisions().stream().noneMatch(one -> one.verdict() == Verdict.REJECT_OVERLOADED));
     }
 
     private void forwardTo(String master) {

@@ -98,7 +98,7 @@ public final class OffsetFeed {
 
     private <R> void respond(Poll<R> poll, long handOver) {
         try {
-            long term = currentTerm();
+            long term = requireTerm();
             if (term != servedTerm) {
                 servedTerm = term;
                 offsets.beginHistory();
@@ -107,8 +107,8 @@ public final class OffsetFeed {
             OffsetChanges.Page page = offsets.since(poll.request().known());
             tookMs = slaves.nowMs() - beganMs;
             R reply = poll.reply().apply(new Changes(page, handOver));
-            if (term == SlaveLedger.NO_TERM || term != currentTerm()) {
-                throw new IOException("this broker is no longer master");
+            if (term != requireTerm()) {
+                throw new IOException("this broker was elected again meanwhile");
             }
             poll.response().complete(reply);
         } catch (IOException | RuntimeException e) {
@@ -116,7 +116,11 @@ public final class OffsetFeed {
         }
     }
 
-    private long currentTerm() {
-        return slaves.ask(SlaveLedger::term);
+    private long requireTerm() throws IOException {
+        long term = slaves.ask(SlaveLedger::term);
+        if (term == SlaveLedger.NO_TERM) {
+            throw new IOException("this broker is no longer master");
+        }
+        return term;
     }
 }

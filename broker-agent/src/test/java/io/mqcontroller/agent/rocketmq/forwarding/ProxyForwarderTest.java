@@ -30,6 +30,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.X509TrustManager;
 import org.apache.rocketmq.common.BrokerConfig;
@@ -184,23 +185,24 @@ class ProxyForwarderTest {
     }
 
     @Test
-    void aRequestThatIsQueuedBehindAFailureCanStillBeHeldBack() throws Exception {
+    void aRequestThatLosesItsTurnWhileItWaitsForTheEventLoopIsHeldBack() throws Exception {
         try (Socket client = client("")) {
             Received direct = next();
-            CompletableFuture<RemotingCommand> earlier = forward(plain, direct);
-            next().ctx().close();
-            await().atMost(TIMEOUT_MS, TimeUnit.MILLISECONDS).until(earlier::isDone);
-
-            CompletableFuture<RemotingCommand> later = plain.forward(
-                    direct.ctx(),
-                    direct.request(),
-                    "127.0.0.1:" + server.localListenPort(),
-                    TIMEOUT_MS,
-                    () -> !earlier.isDone());
+            CompletableFuture<Void> busyLoop = new CompletableFuture<>();
+            direct.ctx().executor().execute(busyLoop::join);
+            AtomicBoolean inTurn = new AtomicBoolean(true);
+            CompletableFuture<RemotingCommand> queued = plain.forward(
+                    direct.ctx(), direct.request(), "127.0.0.1:" + server.localListenPort(), TIMEOUT_MS, inTurn::get);
+            inTurn.set(false);
+            busyLoop.complete(null);
             assertInstanceOf(
                     Forwarder.NotSentException.class,
-                    assertThrows(ExecutionException.class, later::get).getCause());
-            assertTrue(client.isConnected() && RECEIVED.isEmpty());
+                    assertThrows(ExecutionException.class, queued::get).getCause());
+
+            CompletableFuture<RemotingCommand> following = forward(plain, direct);
+            respond(next());
+            assertEquals("stored", following.get().getRemark());
+            assertFalse(client.isClosed());
         }
     }
 

@@ -146,6 +146,11 @@ class AgentSimulationTest {
         withFailingPromotions(2_700_100_497L).withoutMetadata().run();
     }
 
+    @Test
+    void aPromotionUnderAnOvertakenEpochIsNoAlarm() {
+        Simulation.of(2_700_602_706L, Scenario.LIFECYCLE).run();
+    }
+
     static LongStream fewSeeds() {
         return seeds().limit(FEW_SEEDS);
     }

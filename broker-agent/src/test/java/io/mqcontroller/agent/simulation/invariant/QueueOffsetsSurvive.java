@@ -13,7 +13,9 @@ import java.util.TreeSet;
  * the message has expired. A deletion reaches slaves with a delay, so after one only the end of the run is checked.
  */
 public final class QueueOffsetsSurvive implements Invariant {
-    private final SortedMap<GroupKey, SortedMap<Integer, Integer>> acknowledged = new TreeMap<>();
+    private record Acknowledged(int position, int epoch) {}
+
+    private final SortedMap<GroupKey, SortedMap<Integer, Acknowledged>> acknowledged = new TreeMap<>();
     private final SortedSet<GroupKey> deleted = new TreeSet<>();
 
     @Override
@@ -21,7 +23,7 @@ public final class QueueOffsetsSurvive implements Invariant {
         if (rule == AckRule.ALL_IN_SYNC) {
             broker.queue().forEach((queueOffset, position) -> {
                 if (position == offset) {
-                    of(broker).put(queueOffset, position);
+                    of(broker).put(queueOffset, new Acknowledged(position, broker.roleEpoch()));
                 }
             });
         }
@@ -34,15 +36,21 @@ public final class QueueOffsetsSurvive implements Invariant {
 
     @Override
     public void onMaster(Broker broker) {
-        if (!deleted.contains(broker.group())
-                && !broker.queue().entrySet().containsAll(of(broker).entrySet())) {
+        // A broker that was paused may begin an epoch after its successors have acknowledged messages.
+        SortedMap<Integer, Integer> earlier = new TreeMap<>();
+        of(broker).forEach((queueOffset, message) -> {
+            if (message.epoch() < broker.roleEpoch()) {
+                earlier.put(queueOffset, message.position());
+            }
+        });
+        if (!deleted.contains(broker.group()) && !broker.queue().entrySet().containsAll(earlier.entrySet())) {
             throw new InvariantViolation(
                     getClass(),
-                    broker.name() + " is master with the queue " + broker.queue() + "; acknowledged: " + of(broker));
+                    broker.name() + " is master with the queue " + broker.queue() + "; acknowledged: " + earlier);
         }
     }
 
-    private SortedMap<Integer, Integer> of(Broker broker) {
+    private SortedMap<Integer, Acknowledged> of(Broker broker) {
         return acknowledged.computeIfAbsent(broker.group(), group -> new TreeMap<>());
     }
 }

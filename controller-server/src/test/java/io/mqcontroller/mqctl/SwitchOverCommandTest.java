@@ -39,6 +39,7 @@ class SwitchOverCommandTest {
             .build();
 
     private volatile GroupDetails group = GROUP;
+    private volatile long turnsUnfit;
     private final List<SwitchOverRequest> asked = new CopyOnWriteArrayList<>();
     private volatile ServerFrame.Builder reply = FakeController.status(StatusCode.OK, "")
             .setSwitchOver(SwitchOverReply.newBuilder()
@@ -55,6 +56,10 @@ class SwitchOverCommandTest {
     private ServerFrame.Builder answer(ClientFrame request) {
         if (request.hasSwitchOver()) {
             asked.add(request.getSwitchOver());
+            if (request.getSwitchOver().getTo() == turnsUnfit) {
+                group = withSuccessor(2);
+                return FakeController.status(StatusCode.SWITCH_OVER_REFUSED, "NOT_ELIGIBLE: it is unfit");
+            }
             return reply;
         }
         return FakeController.status(StatusCode.OK, "")
@@ -73,6 +78,23 @@ class SwitchOverCommandTest {
                         .setLimitMs(500)
                         .build(),
                 asked.get(0));
+    }
+
+    private static GroupDetails withSuccessor(long id) {
+        GroupDetails.Builder details = GROUP.toBuilder();
+        details.getAssessmentBuilder().addSuccessors(id);
+        return details.build();
+    }
+
+    @Test
+    void aSlaveThatTurnsUnfitMeanwhileIsReplacedUnlessItWasNamed() {
+        turnsUnfit = 3;
+        group = withSuccessor(3);
+        assertEquals(0, ctl.run("group", "switchover", "broker-a"), ctl.errors());
+        assertEquals(4, ctl.run("group", "switchover", "broker-a", "--to", "3"));
+        assertEquals(
+                List.of(3L, 2L, 3L),
+                asked.stream().map(SwitchOverRequest::getTo).toList());
     }
 
     @Test

@@ -34,6 +34,7 @@ public final class SwitchOverCommand extends SessionCommand {
     private static final Duration ON_THE_WAY = Duration.ofSeconds(10);
 
     private static final String NEEDS_AGENT = "NEEDS_AGENT";
+    private static final String NOT_ELIGIBLE = "NOT_ELIGIBLE";
 
     @Parameters(paramLabel = "GROUP", description = Groups.PARAMETER)
     private String name;
@@ -77,14 +78,7 @@ public final class SwitchOverCommand extends SessionCommand {
         if (mayLose && !yes && !dryRun) {
             throw new CallException(ExitCode.USAGE, "--may-lose can lose acknowledged messages; add --yes to confirm");
         }
-        GroupDetails group = Groups.named(
-                session().controllers(),
-                name,
-                AssessmentOptions.newBuilder()
-                        .setMaxLagBytes(maxLagBytes)
-                        .setMayLose(mayLose)
-                        .build());
-        target = to == null ? bestSlave(group) : to;
+        GroupDetails group = chooseTarget();
         if (dryRun) {
             session().print(foresee(group));
             return ExitCode.OK.number();
@@ -93,7 +87,11 @@ public final class SwitchOverCommand extends SessionCommand {
         try {
             done = switchOver(group);
         } catch (CallException refusal) {
-            throw refused(refusal);
+            if (to != null || !refusal.getMessage().startsWith(NOT_ELIGIBLE)) {
+                throw refusal;
+            }
+            // The best slave has changed since the leader named it, as it can just after a slave's start.
+            done = switchOver(chooseTarget());
         }
         GroupView view = done.getGroup();
         session()
@@ -104,6 +102,19 @@ public final class SwitchOverCommand extends SessionCommand {
                         .line((done.getChanged() ? "switched over: " : "unchanged: ") + "broker " + view.getMaster()
                                 + " is master under masterEpoch " + view.getMasterEpoch()));
         return ExitCode.OK.number();
+    }
+
+    /** Returns the group by which it has chosen. */
+    private GroupDetails chooseTarget() throws CallException {
+        GroupDetails group = Groups.named(
+                session().controllers(),
+                name,
+                AssessmentOptions.newBuilder()
+                        .setMaxLagBytes(maxLagBytes)
+                        .setMayLose(mayLose)
+                        .build());
+        target = to == null ? bestSlave(group) : to;
+        return group;
     }
 
     private long bestSlave(GroupDetails group) throws CallException {
@@ -127,20 +138,24 @@ public final class SwitchOverCommand extends SessionCommand {
 
     private SwitchOverReply switchOver(GroupDetails group) throws CallException {
         Controllers controllers = session().controllers(limit.plus(ON_THE_WAY));
-        return session()
-                .onInterrupt()
-                .during(
-                        () -> "the switchover still either completes or is rolled back; \"mqctl group describe " + name
-                                + "\" shows the current master",
-                        () -> controllers
-                                .askLeader(true, () -> ClientFrame.newBuilder()
-                                        .setSwitchOver(SwitchOverRequest.newBuilder()
-                                                .setGroup(group.getGroup())
-                                                .setTo(target)
-                                                .setLimitMs(limit.toMillis())
-                                                .setMaxLagBytes(maxLagBytes)
-                                                .setMayLose(mayLose)))
-                                .getSwitchOver());
+        try {
+            return session()
+                    .onInterrupt()
+                    .during(
+                            () -> "the switchover still either completes or is rolled back; \"mqctl group describe "
+                                    + name + "\" shows the current master",
+                            () -> controllers
+                                    .askLeader(true, () -> ClientFrame.newBuilder()
+                                            .setSwitchOver(SwitchOverRequest.newBuilder()
+                                                    .setGroup(group.getGroup())
+                                                    .setTo(target)
+                                                    .setLimitMs(limit.toMillis())
+                                                    .setMaxLagBytes(maxLagBytes)
+                                                    .setMayLose(mayLose)))
+                                    .getSwitchOver());
+        } catch (CallException refusal) {
+            throw refused(refusal);
+        }
     }
 
     private Report foresee(GroupDetails group) throws CallException {

@@ -32,8 +32,8 @@ record ChangedState(
     }
 
     @Override
-    public long masterEpoch() {
-        return tables.leads() ? broker.getMessageStore().getStateMachineVersion() : 0;
+    public boolean isMaster() {
+        return tables.leads();
     }
 
     @Override

@@ -14,11 +14,12 @@ import org.jspecify.annotations.NullMarked;
  * Takes one administrative change from its request to its outcome, with one deadline for all that the change waits for.
  *
  * @param term of the ledger before the change was made, so that a master that is demoted meanwhile confirms nothing
+ * @param reelections by then. A re-election drops members that stay electable until its first lease, so it must not end the wait for them
  * @param tables those that the change may touch
  * @param withinMs counts from {@link #confirm}, because RocketMQ itself can need longer for a large change
  */
 @NullMarked
-public record PendingChange(SharedLedger slaves, long term, List<TableFeed> tables, long withinMs) {
+public record PendingChange(SharedLedger slaves, long term, long reelections, List<TableFeed> tables, long withinMs) {
     /** Outlasts a change of the leader and the eviction of a hung slave, and ends before the 5 s of {@code mqadmin}. */
     public static final long WITHIN_MS = 4_500;
 
@@ -26,7 +27,7 @@ public record PendingChange(SharedLedger slaves, long term, List<TableFeed> tabl
     public static PendingChange begin(SharedLedger slaves, Supplier<List<TableFeed>> tables, long withinMs) {
         // The term first: feeds of a later one can then confirm nothing.
         long term = slaves.ask(SlaveLedger::term);
-        return new PendingChange(slaves, term, tables.get(), withinMs);
+        return new PendingChange(slaves, term, slaves.reelections(), tables.get(), withinMs);
     }
 
     public boolean isOnMaster() {
@@ -50,6 +51,7 @@ public record PendingChange(SharedLedger slaves, long term, List<TableFeed> tabl
                         stored.forEach((table, revision) -> revisions.put(table, revision.join()));
                     }
                     return slaves.await(term, new Change(revisions, queueMark, bindsFormerMembers), deadlineMs);
-                });
+                })
+                .thenApply(outcome -> slaves.reelections() == reelections ? outcome : Outcome.NOT_MASTER);
     }
 }

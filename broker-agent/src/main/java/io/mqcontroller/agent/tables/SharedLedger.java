@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -31,6 +32,7 @@ public final class SharedLedger {
     private final LongSupplier nowMs;
     private final Consumer<String> endsWithholding;
     private final Map<Long, CompletableFuture<Outcome>> waiting = new HashMap<>();
+    private final AtomicLong reelections = new AtomicLong();
 
     /**
      * @param firstNumber see {@link SlaveLedger#SlaveLedger}
@@ -82,6 +84,15 @@ public final class SharedLedger {
 
     public long nowMs() {
         return nowMs.getAsLong();
+    }
+
+    /** The master continues its term under a new epoch. To be called before the commit rule changes. */
+    public void onReelection() {
+        reelections.incrementAndGet();
+    }
+
+    long reelections() {
+        return reelections.get();
     }
 
     // A promotion calls the following methods. They let TableWarmUp link their lambdas in advance.

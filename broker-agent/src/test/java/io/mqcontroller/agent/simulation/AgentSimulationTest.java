@@ -151,6 +151,11 @@ class AgentSimulationTest {
         Simulation.of(2_700_602_706L, Scenario.LIFECYCLE).run();
     }
 
+    @Test
+    void aReelectionConfirmsNoChangeThatWaits() {
+        Simulation.of(2_700_602_623L, Scenario.CHANGING_MINIMUM).run();
+    }
+
     static LongStream fewSeeds() {
         return seeds().limit(FEW_SEEDS);
     }

@@ -298,6 +298,8 @@ final class SimBroker extends SimProcess implements Broker {
         boolean wasLeading = leading;
         if (!wasLeading) {
             metadata.leaveRole();
+        } else {
+            metadata.ledger().onReelection();
         }
         beginSwitch(wasLeading && keepsSlaves());
         boolean doomed = withAgent && promotionsFail;

@@ -46,7 +46,7 @@ public final class ConfirmationHook implements RPCHook {
     private final long withinMs;
 
     @SuppressWarnings("ThreadLocalUsage") // Each broker has its own.
-    private final ThreadLocal<@Nullable Begun> begun = new ThreadLocal<>();
+    private final ThreadLocal<@Nullable PendingChange> begun = new ThreadLocal<>();
 
     /** Whether this thread's commit lowers an offset while former members are electable. */
     @SuppressWarnings("ThreadLocalUsage") // Each broker has its own.
@@ -62,16 +62,13 @@ public final class ConfirmationHook implements RPCHook {
 
         boolean isAllAck();
 
-        /** Under which this broker is master, or 0. */
-        long masterEpoch();
+        boolean isMaster();
 
         /** Whether a replica outside the SyncStateSet may be electable. Takes no lock, because each commit of an offset asks. */
         boolean withholds();
 
         long offsetOf(String group, String topic, int queue);
     }
-
-    private record Begun(PendingChange change, long masterEpoch) {}
 
     /** @param withinMs counts from the moment at which RocketMQ has made a change */
     public ConfirmationHook(SharedLedger slaves, Broker broker, long withinMs) {
@@ -111,11 +108,9 @@ public final class ConfirmationHook implements RPCHook {
     public void doBeforeRequest(String client, RemotingCommand request) {
         int code = request.getCode();
         if (code == RequestCode.UPDATE_CONSUMER_OFFSET) {
-            movesBack.set(broker.withholds() && lowersOffset(request) && broker.masterEpoch() != 0);
+            movesBack.set(broker.withholds() && lowersOffset(request) && broker.isMaster());
         } else if (isAdministrative(code)) {
-            begun.set(new Begun(
-                    PendingChange.begin(slaves, () -> broker.feedsOf(tablesChangedBy(code)), withinMs),
-                    broker.masterEpoch()));
+            begun.set(PendingChange.begin(slaves, () -> broker.feedsOf(tablesChangedBy(code)), withinMs));
         }
     }
 
@@ -141,7 +136,7 @@ public final class ConfirmationHook implements RPCHook {
         if (code == RequestCode.QUERY_CONSUMER_OFFSET
                 && response.getCode() == ResponseCode.QUERY_NOT_FOUND
                 && !RequestKind.field(request, "topic").startsWith(MixAll.getRetryTopic(""))
-                && broker.masterEpoch() != 0) {
+                && broker.isMaster()) {
             // Except in a retry topic, the consumer starts at the end. It would later start at another end.
             slaves.tell(ledger -> ledger.endWithholding("a consumer starts without a stored offset"));
         } else if (code == RequestCode.UPDATE_CONSUMER_OFFSET) {
@@ -149,7 +144,7 @@ public final class ConfirmationHook implements RPCHook {
                 slaves.tell(ledger -> ledger.endWithholding("a consumer has committed a lower offset"));
             }
         } else if (isAdministrative(code)) {
-            Begun change = begun.get();
+            PendingChange change = begun.get();
             begun.remove();
             if (change != null) {
                 onChanged(change, request, response);
@@ -157,14 +152,14 @@ public final class ConfirmationHook implements RPCHook {
         }
     }
 
-    private void onChanged(Begun change, RemotingCommand request, RemotingCommand response) {
+    private void onChanged(PendingChange change, RemotingCommand request, RemotingCommand response) {
         if (response.getCode() == ResponseCode.SUCCESS) {
             whyUnconfirmed(change, request.getCode()).ifPresent(cause -> {
                 response.setCode(ResponseCode.SYSTEM_ERROR);
                 response.setRemark("the change is effective on this broker, but a failover may undo it: " + cause
                         + ", and repeat the change on the master");
             });
-        } else if (!change.change().isOnMaster() && isAlreadyMade(request, response)) {
+        } else if (!change.isOnMaster() && isAlreadyMade(request, response)) {
             // A slave of an older master serves what mqadmin -c sends, and may have the change from that master.
             response.setCode(ResponseCode.SUCCESS);
             response.setRemark(null);
@@ -179,22 +174,16 @@ public final class ConfirmationHook implements RPCHook {
     }
 
     /** Blocks until the change is confirmed, or until its deadline. */
-    private Optional<String> whyUnconfirmed(Begun request, int code) {
+    private Optional<String> whyUnconfirmed(PendingChange change, int code) {
         try {
             long queueMark = QUEUE_DELETIONS.contains(code) ? broker.storeDeletions() : SlaveLedger.NO_MARK;
-            if (!request.change().isOnMaster()) {
+            if (!change.isOnMaster()) {
                 return Optional.empty();
             }
             if (code == RequestCode.INVOKE_BROKER_TO_RESET_OFFSET || code == RequestCode.CLONE_GROUP_OFFSET) {
                 slaves.tell(SlaveLedger::onOffsetReset);
             }
-            boolean withheld = changes.contains(code) && broker.withholds();
-            Outcome outcome = await(request.change(), broker.isAllAck(), queueMark, changes.contains(code));
-            // A new epoch ends the withholding too, but a former member may have been master in between.
-            return describe(
-                    outcome == Outcome.CONFIRMED && withheld && broker.masterEpoch() != request.masterEpoch()
-                            ? Outcome.NOT_MASTER
-                            : outcome);
+            return describe(await(change, broker.isAllAck(), queueMark, changes.contains(code)));
         } catch (TimeoutException e) {
             return Optional.of("this broker did not store it within " + withinMs + " ms; check its disk");
         } catch (IOException | ExecutionException e) {
@@ -227,7 +216,7 @@ public final class ConfirmationHook implements RPCHook {
             case FORMER_MEMBER_ELECTABLE ->
                 Optional.of("the controllers can still elect a replica that lacks it; check them with mqctl health");
             case NOT_MASTER ->
-                Optional.of("this broker is no longer master; check the group with mqctl group describe");
+                Optional.of("this broker's epoch as master has ended; check the group with mqctl group describe");
         };
     }
 }

@@ -94,6 +94,7 @@ public final class StoreRoleSwitch {
         boolean wasMaster = leading != null;
         leaveRole();
         if (wasMaster) {
+            replication.states().beforeReelection();
             replication.setSyncStateSet(role.syncStateSet());
             require(replication.changeToMasterWhenLastRoleIsMaster(role.epoch()), "master", role.epoch());
         } else {

@@ -19,6 +19,11 @@ public record LedgerTerms(SharedLedger slaves) implements ReplicatedState {
     }
 
     @Override
+    public void beforeReelection() {
+        slaves.onReelection();
+    }
+
+    @Override
     public void beforeFollow(SlaveRole role) {
         slaves.resign();
     }

@@ -9,7 +9,7 @@ import java.util.Set;
  * Takes one kind of broker state through role changes and truncations. {@link ReplicatedStates} calls all kinds in order.
  *
  * <p>Role changes come from one thread. A change that fails is repeated from its first step, or followed by another one, so each
- * step must be safe to repeat. A new epoch of the same master takes no other step than {@link #afterLead}.
+ * step must be safe to repeat. A new epoch of the same master takes only {@link #beforeReelection} and {@link #afterLead}.
  */
 public interface ReplicatedState {
 
@@ -27,6 +27,9 @@ public interface ReplicatedState {
 
     /** After {@link #lead}. The election has kept these slaves in the SyncStateSet, so changes wait for them before they connect. */
     default void expect(Set<Long> keptSlaves) {}
+
+    /** Before a master takes the SyncStateSet of its new epoch. Does not block. */
+    default void beforeReelection() {}
 
     /** When the broker has the master's role, also under a new epoch. Does not block. */
     default void afterLead() {}

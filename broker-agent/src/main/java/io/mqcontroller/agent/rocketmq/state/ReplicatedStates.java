@@ -70,6 +70,13 @@ public final class ReplicatedStates implements ReplicatedState {
     }
 
     @Override
+    public void beforeReelection() {
+        for (ReplicatedState state : forward) {
+            state.beforeReelection();
+        }
+    }
+
+    @Override
     public void afterLead() {
         for (ReplicatedState state : forward) {
             state.afterLead();

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.CommitRule;
+import io.mqcontroller.agent.core.ledger.Outcome;
 import io.mqcontroller.agent.core.ledger.SlaveLedger;
 import io.mqcontroller.agent.runtime.Clock;
+import io.mqcontroller.agent.tables.PendingChange;
 import io.mqcontroller.agent.tables.SharedLedger;
 import io.mqcontroller.agent.tables.Table;
 import io.mqcontroller.agent.tables.TableFeed;
@@ -17,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -36,7 +39,6 @@ class ConfirmationHookTest implements ConfirmationHook.Broker, Table<String> {
     private boolean active = true;
     private boolean allAck = true;
     private boolean diskHangs;
-    private long epoch = 5;
     private long skippedMs;
     private long changeTakesMs;
     private String topic = "orders";
@@ -54,7 +56,7 @@ class ConfirmationHookTest implements ConfirmationHook.Broker, Table<String> {
         slaves.lead();
         feed = new TableFeed(
                 new TableReplica(this, Path.of("unused")),
-                new TableFeed.Context(slaves, () -> epoch, () -> 1, warning -> {}),
+                new TableFeed.Context(slaves, () -> 5, () -> 1, warning -> {}),
                 this::stepFeed);
     }
 
@@ -147,10 +149,27 @@ class ConfirmationHookTest implements ConfirmationHook.Broker, Table<String> {
     @Test
     void aLaterEpochDoesNotConfirmIt() {
         agent = () -> {
+            slaves.onReelection();
             active = false;
-            epoch = 7;
+            slaves.settle();
         };
+        hook = new ConfirmationHook(slaves, this, PATIENCE_MS);
         assertEquals(ResponseCode.SYSTEM_ERROR, deleteUser());
+        assertTrue(remark.contains("epoch as master has ended"), remark);
+    }
+
+    @Test
+    void aReelectionWithoutTheSlaveDoesNotEndTheWaitForIt() {
+        addSlave();
+        slaves.tell(ledger -> ledger.onTablesFollowed(2, List.of(name())));
+        CompletableFuture<Outcome> outcome =
+                PendingChange.begin(slaves, () -> List.of(feed), PATIENCE_MS).confirm(true, SlaveLedger.NO_MARK, true);
+        assertFalse(outcome.isDone());
+
+        slaves.onReelection();
+        members = Set.of(1L);
+        slaves.settle();
+        assertEquals(Outcome.NOT_MASTER, outcome.getNow(Outcome.MEMBER_LAGS));
     }
 
     @Test
@@ -205,8 +224,8 @@ class ConfirmationHookTest implements ConfirmationHook.Broker, Table<String> {
     }
 
     @Override
-    public long masterEpoch() {
-        return epoch;
+    public boolean isMaster() {
+        return true;
     }
 
     @Override

@@ -48,6 +48,7 @@ class ReplicatedStatesTest {
         states.beforeLead();
         states.lead();
         states.expect(Set.of(2L));
+        states.beforeReelection();
         states.afterLead();
         states.beforeFollow(role);
         states.follow(role);

@@ -100,8 +100,11 @@ public final class OffsetFollower<P> implements Follower {
         CompletableFuture<Set<String>> restore(Map<String, Map<Integer, Long>> missing);
     }
 
-    /** @param logEnd of the master, read after the offsets and the progress, so it covers all messages that they count as written */
-    public record Reading<O, P>(O offsets, P progress, long logEnd) {}
+    /**
+     * @param logEnd of the master, read after the offsets and the progress, so it covers all messages that they count as written
+     * @param promotedEpoch under which the master has last been promoted; 0 if it does not tell
+     */
+    public record Reading<O, P>(O offsets, P progress, long logEnd, int promotedEpoch) {}
 
     /** Holds the slave's offsets, by {@code topic@group} and queue, and its progress. */
     public interface Store<P> {
@@ -145,7 +148,7 @@ public final class OffsetFollower<P> implements Follower {
     }
 
     /** @param history of the master's offsets; that of {@link Revision#NONE} for a master without an agent */
-    private record Update(long history, long logEnd, Runnable apply) {}
+    private record Update(long history, long logEnd, int promotedEpoch, Runnable apply) {}
 
     /** @param onCurrent see {@link TableFollower} */
     public OffsetFollower(
@@ -218,7 +221,7 @@ public final class OffsetFollower<P> implements Follower {
             takeOffsets(reply.offsets());
             rewindsFetched = rewindsNow;
         };
-        Update update = update(history, reading.logEnd(), take, progress, caughtUp ? asOf : offsetsAsOf);
+        Update update = update(history, reading, take, progress, caughtUp ? asOf : offsetsAsOf);
         return offer(update, progress, this::settleMissingPairs);
     }
 
@@ -300,8 +303,8 @@ public final class OffsetFollower<P> implements Follower {
                 // Such a master does not tell which resets are still pending.
                 store.dropPendingResets();
             };
-            Update update = update(
-                    Revision.NONE.history(), reading.logEnd(), take, reading.progress(), OptionalLong.of(handOver));
+            Update update =
+                    update(Revision.NONE.history(), reading, take, reading.progress(), OptionalLong.of(handOver));
             return offer(update, reading.progress(), () -> {
                 answered = true;
                 complete = offsetsAsOf.isPresent();
@@ -312,8 +315,8 @@ public final class OffsetFollower<P> implements Follower {
 
     // ---- the wait for the log
 
-    private Update update(long history, long logEnd, Runnable takeOffsets, P read, OptionalLong asOf) {
-        return new Update(history, logEnd, () -> {
+    private Update update(long history, Reading<?, P> reading, Runnable takeOffsets, P read, OptionalLong asOf) {
+        return new Update(history, reading.logEnd(), reading.promotedEpoch(), () -> {
             takeOffsets.run();
             store.takeProgress(read);
             offsetsAsOf = asOf;
@@ -333,12 +336,12 @@ public final class OffsetFollower<P> implements Follower {
         Update due = earlier == null ? fresh : earlier;
         held = due;
         Phase lagging = () -> {
-            if (log.isReplicating()) {
+            if (arrives(due)) {
                 term.change(() -> store.lookAhead(Optional.of(read)));
             }
             return then.run();
         };
-        return when(() -> copiedEnd() >= due.logEnd(), LOG_CHECK_MS, lagging, () -> {
+        return when(() -> copiedEnd(due) >= due.logEnd(), LOG_CHECK_MS, lagging, () -> {
             held = null;
             term.change(due.apply());
             if (earlier != null) {
@@ -350,8 +353,13 @@ public final class OffsetFollower<P> implements Follower {
     }
 
     /** Until copying has begun, or has resumed after a break in the master's history, the log may hold what the master does not have. */
-    private long copiedEnd() {
-        return (complete && sameHistory) || log.isReplicating() ? log.end() : -1;
+    private long copiedEnd(Update due) {
+        return (complete && sameHistory) || arrives(due) ? log.end() : -1;
+    }
+
+    /** Whether the log that the update counts in is arriving. */
+    private boolean arrives(Update due) {
+        return log.isReplicating() && log.knowsEpoch(due.promotedEpoch());
     }
 
     // ---- phases

@@ -92,6 +92,11 @@ public final class TableWarmUp {
         }
 
         @Override
+        public boolean knowsEpoch(int epoch) {
+            return true;
+        }
+
+        @Override
         public boolean isReplicating() {
             return true;
         }

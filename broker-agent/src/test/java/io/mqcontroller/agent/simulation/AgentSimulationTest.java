@@ -156,6 +156,11 @@ class AgentSimulationTest {
         Simulation.of(2_700_602_623L, Scenario.CHANGING_MINIMUM).run();
     }
 
+    @Test
+    void aHalfOpenConnectionDoesNotVouchForTheOffsetsOfALaterTerm() {
+        Simulation.of(2_700_600_560L).run();
+    }
+
     static LongStream fewSeeds() {
         return seeds().limit(FEW_SEEDS);
     }

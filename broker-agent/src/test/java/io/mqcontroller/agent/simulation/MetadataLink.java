@@ -170,6 +170,11 @@ final class MetadataLink
     }
 
     @Override
+    public boolean knowsEpoch(int epoch) {
+        return slave.replication().newestKnownEpoch() >= epoch;
+    }
+
+    @Override
     public long end() {
         return slave.logSize();
     }

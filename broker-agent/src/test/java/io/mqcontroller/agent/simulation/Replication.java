@@ -25,6 +25,7 @@ final class Replication {
     private SimNetwork.Link upstream;
     private String upstreamAddress = "";
     private boolean aligned;
+    private int handshakeEpoch;
     private int confirmed;
     private long question;
 
@@ -218,6 +219,10 @@ final class Replication {
         return aligned;
     }
 
+    int newestKnownEpoch() {
+        return Math.max(handshakeEpoch, log.lastEpoch());
+    }
+
     /** Whether this slave replicates over this connection. */
     boolean follows(SimNetwork.Link link) {
         return link == upstream && aligned && broker.isSlave();
@@ -362,6 +367,7 @@ final class Replication {
             log.beforeCopying(epochs);
         }
         aligned = true;
+        handshakeEpoch = epochs.isEmpty() ? 0 : epochs.get(epochs.size() - 1).epoch();
         acknowledge(link, master, keep.getAsInt());
     }
 

@@ -57,6 +57,7 @@ final class SimMetadata {
     private @Nullable SimJob feedJob;
     private @Nullable MetadataLink upstream;
     private long offsetAtHandOver;
+    private int promotedEpoch;
 
     private record OffsetRequest(SimBroker slave, int life, long atMs) {}
 
@@ -97,6 +98,7 @@ final class SimMetadata {
     /** @param members of the SyncStateSet with which this broker was elected */
     void lead(SortedSet<Long> members) {
         ledger.lead();
+        promotedEpoch = broker.hasAgent() ? broker.roleEpoch() : 0;
         broker.offsets().limitToLog();
         if (replica.isPresent()) {
             SimJob job = new SimJob(broker);
@@ -285,7 +287,10 @@ final class SimMetadata {
 
     private <O> OffsetFollower.Reading<O, SimOffsets.Progress> reading(O offsets) {
         return new OffsetFollower.Reading<>(
-                offsets, broker.offsets().progress(), simulation.mutant().logEndWithOffsets(broker.logSize()));
+                offsets,
+                broker.offsets().progress(),
+                simulation.mutant().logEndWithOffsets(broker.logSize()),
+                promotedEpoch);
     }
 
     Set<String> restore(Map<String, Map<Integer, Long>> missing) {

@@ -29,6 +29,8 @@ class OffsetFollowerTest
     private long nowMs;
     private long copiedEnd;
     private long history = 1;
+    private int promotedEpoch = 1;
+    private int knownEpoch = 1;
     private long mastersHandOver;
     private long reportedHandOver;
     private boolean compared = true;
@@ -72,6 +74,18 @@ class OffsetFollowerTest
         history++;
         respond(120, 120);
         assertEquals(List.of(120L), taken);
+    }
+
+    @Test
+    void aConnectionFromBeforeTheMastersPromotionDoesNotCount() throws IOException {
+        respond(100, 100);
+        history++;
+        promotedEpoch = 3;
+        respond(80, 100);
+        assertEquals(List.of(100L), taken);
+        knownEpoch = 3;
+        respond(80, 80);
+        assertEquals(List.of(100L, 80L), taken.stream().distinct().toList());
     }
 
     @Test
@@ -130,8 +144,8 @@ class OffsetFollowerTest
         requested = false;
         OffsetChanges.Page page =
                 new OffsetChanges.Page(new Revision(history, mastersEnd), Map.of("t@g", Map.of(0, mastersEnd)), true);
-        response.complete(Optional.of(
-                new OffsetFollower.Reading<>(new ChangesReply(page, "", "", mastersHandOver), mastersEnd, mastersEnd)));
+        response.complete(Optional.of(new OffsetFollower.Reading<>(
+                new ChangesReply(page, "", "", mastersHandOver), mastersEnd, mastersEnd, promotedEpoch)));
         stepUntilRequested();
     }
 
@@ -140,7 +154,8 @@ class OffsetFollowerTest
         copiedEnd = copied;
         stepUntilRequested();
         requested = false;
-        allOffsets.complete(new OffsetFollower.Reading<>(Map.of("t@g", Map.of(0, mastersEnd)), mastersEnd, mastersEnd));
+        allOffsets.complete(
+                new OffsetFollower.Reading<>(Map.of("t@g", Map.of(0, mastersEnd)), mastersEnd, mastersEnd, 0));
         stepUntilRequested();
     }
 
@@ -231,6 +246,11 @@ class OffsetFollowerTest
     @Override
     public boolean isReplicating() {
         return replicating;
+    }
+
+    @Override
+    public boolean knowsEpoch(int epoch) {
+        return knownEpoch >= epoch;
     }
 
     @Override

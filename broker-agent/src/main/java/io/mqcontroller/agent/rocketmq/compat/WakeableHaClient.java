@@ -110,6 +110,9 @@ public abstract class WakeableHaClient extends AutoSwitchHAClient {
         lastReadMs = Clock.monotonicMs();
     }
 
+    /** The newest epoch of the master's last handshake, or of the log here. */
+    public abstract int newestKnownEpoch();
+
     /** When the master last sent something, by {@link Clock#monotonicMs}. */
     public final long lastReadMs() {
         return lastReadMs;

@@ -172,6 +172,11 @@ class AgentHaClient extends WakeableHaClient {
         return true;
     }
 
+    @Override
+    public int newestKnownEpoch() {
+        return Math.max(handshake.lastEpoch(), epochs.lastEpoch());
+    }
+
     /** For any thread. */
     ToMaster linkState() {
         if (isStopped() || getCurrentState() != HAConnectionState.TRANSFER) {

@@ -35,4 +35,8 @@ record HaHandshake(List<Start> epochs, long logEnd) {
         }
         return Optional.of(new HaHandshake(epochs, logEnd));
     }
+
+    int lastEpoch() {
+        return epochs.isEmpty() ? 0 : epochs.get(epochs.size() - 1).epoch();
+    }
 }

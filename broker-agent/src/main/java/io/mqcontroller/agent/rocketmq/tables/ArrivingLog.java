@@ -4,7 +4,6 @@ import io.mqcontroller.agent.rocketmq.compat.WakeableHaClient;
 import io.mqcontroller.agent.tables.FollowedLog;
 import java.util.Optional;
 import org.apache.rocketmq.broker.BrokerController;
-import org.apache.rocketmq.store.ha.HAClient;
 import org.apache.rocketmq.store.ha.HAConnectionState;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,18 +16,24 @@ record ArrivingLog(BrokerController broker, String masterAddress) implements Fol
     }
 
     @Override
+    public boolean knowsEpoch(int epoch) {
+        return transfer().filter(client -> client.newestKnownEpoch() >= epoch).isPresent();
+    }
+
+    @Override
     public long end() {
         return broker.getMessageStore().getMaxPhyOffset();
     }
 
     /** When the master last sent something of its commit log, or a heartbeat; empty without a connection. */
     Optional<Long> replicatedAtMs() {
-        return transfer().map(client -> ((WakeableHaClient) client).lastReadMs());
+        return transfer().map(WakeableHaClient::lastReadMs);
     }
 
-    private Optional<HAClient> transfer() {
+    private Optional<WakeableHaClient> transfer() {
         return Optional.ofNullable(broker.getMessageStore().getHaService().getHAClient())
                 .filter(client -> client.getCurrentState() == HAConnectionState.TRANSFER
-                        && masterAddress.equals(client.getMasterAddress()));
+                        && masterAddress.equals(client.getMasterAddress()))
+                .map(WakeableHaClient.class::cast);
     }
 }

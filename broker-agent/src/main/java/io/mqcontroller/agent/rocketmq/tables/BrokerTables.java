@@ -167,6 +167,11 @@ public final class BrokerTables implements ReplicatedState {
     }
 
     @Override
+    public void lead() {
+        server.onPromotion();
+    }
+
+    @Override
     public void afterLead() {
         parked.release();
     }

@@ -17,6 +17,7 @@ import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.DataVersion;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ final class ChangesServer implements NettyRequestProcessor {
     private final BooleanSupplier leads;
     private final Job job;
     private final OffsetFeed feed;
+    private volatile int promotedEpoch;
 
     /** @param job has not been started */
     ChangesServer(BrokerController broker, OffsetTable table, SharedLedger slaves, BooleanSupplier leads, Job job) {
@@ -62,6 +64,11 @@ final class ChangesServer implements NettyRequestProcessor {
         return false;
     }
 
+    /** Not for a re-election, which keeps the slaves' connections. */
+    void onPromotion() {
+        promotedEpoch = ((AutoSwitchHAService) broker.getMessageStore().getHaService()).getLastEpoch();
+    }
+
     /** Responds to the waiting requests, so that the slaves learn of the hand-over immediately. */
     void onHandOver() {
         job.wake();
@@ -85,7 +92,7 @@ final class ChangesServer implements NettyRequestProcessor {
                         text(broker.getSubscriptionGroupManager().getDataVersion()),
                         changes.handOver())
                 .toBytes());
-        MasterProgress.of(broker).addTo(response);
+        MasterProgress.of(broker, promotedEpoch).addTo(response);
         return response;
     }
 

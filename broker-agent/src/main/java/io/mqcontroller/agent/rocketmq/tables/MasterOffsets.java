@@ -48,8 +48,8 @@ record MasterOffsets(MasterRequests master, long slaveId, ProgressTables progres
         }
         ChangesReply reply = ChangesReply.parse(master.bodyOf(response));
         return MasterProgress.in(response)
-                .map(sent -> CompletableFuture.completedFuture(
-                        new OffsetFollower.Reading<>(reply, progress.readFrom(sent), sent.logEnd())))
+                .map(sent -> CompletableFuture.completedFuture(new OffsetFollower.Reading<>(
+                        reply, progress.readFrom(sent), sent.logEnd(), sent.promotedEpoch())))
                 .orElseGet(() -> withProgress(reply))
                 .thenApply(Optional::of);
     }
@@ -76,7 +76,8 @@ record MasterOffsets(MasterRequests master, long slaveId, ProgressTables progres
                                 offsets,
                                 read,
                                 RemotingSerializable.decode(body, EpochEntryCache.class)
-                                        .getMaxOffset())));
+                                        .getMaxOffset(),
+                                0)));
     }
 
     @Override

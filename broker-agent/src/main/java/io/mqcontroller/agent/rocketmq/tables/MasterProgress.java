@@ -14,21 +14,24 @@ import org.jspecify.annotations.NullMarked;
  * trips while a switchover pauses writes.
  *
  * @param logEnd covers all messages that the offsets and the progress count as written
+ * @param promotedEpoch see {@link io.mqcontroller.agent.tables.OffsetFollower.Reading}
  */
 @NullMarked
-record MasterProgress(String delayOffsets, Optional<TimerCheckpoint> timer, long logEnd) {
+record MasterProgress(String delayOffsets, Optional<TimerCheckpoint> timer, long logEnd, int promotedEpoch) {
     private static final String DELAY_OFFSETS = "delayOffsets";
     private static final String TIMER = "timerCheckpoint";
     private static final String LOG_END = "logEnd";
+    private static final String PROMOTED_EPOCH = "promotedEpoch";
 
     /** To be called after the offsets were read. The end of the log is read last, and includes the write buffer. */
-    static MasterProgress of(BrokerController master) {
+    static MasterProgress of(BrokerController master, int promotedEpoch) {
         return new MasterProgress(
                 master.getScheduleMessageService().encode(),
                 Optional.ofNullable(master.getTimerCheckpoint())
                         .map(live -> TimerCheckpoint.decode(
                                 ByteBuffer.wrap(TimerCheckpoint.encode(live).array()))),
-                master.getMessageStore().getCommitLog().getMappedFileQueue().getMaxWrotePosition());
+                master.getMessageStore().getCommitLog().getMappedFileQueue().getMaxWrotePosition(),
+                promotedEpoch);
     }
 
     void addTo(RemotingCommand response) {
@@ -40,6 +43,7 @@ record MasterProgress(String delayOffsets, Optional<TimerCheckpoint> timer, long
                             .encodeToString(TimerCheckpoint.encode(timer.get()).array()));
         }
         response.addExtField(LOG_END, Long.toString(logEnd));
+        response.addExtField(PROMOTED_EPOCH, Integer.toString(promotedEpoch));
     }
 
     /** Empty for the response of an older agent. */
@@ -55,6 +59,7 @@ record MasterProgress(String delayOffsets, Optional<TimerCheckpoint> timer, long
                 Optional.ofNullable(fields.get(TIMER))
                         .map(text -> TimerCheckpoint.decode(
                                 ByteBuffer.wrap(Base64.getDecoder().decode(text)))),
-                Long.parseLong(end)));
+                Long.parseLong(end),
+                Integer.parseInt(fields.getOrDefault(PROMOTED_EPOCH, "0"))));
     }
 }

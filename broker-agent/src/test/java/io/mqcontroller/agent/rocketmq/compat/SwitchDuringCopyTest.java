@@ -190,6 +190,11 @@ class SwitchDuringCopyTest {
         }
 
         @Override
+        public int newestKnownEpoch() {
+            return 0;
+        }
+
+        @Override
         public String getServiceName() {
             return "AutoSwitchHAClient";
         }

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.tables;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.CommitRule;
@@ -9,6 +10,7 @@ import io.mqcontroller.agent.core.ledger.Outcome;
 import io.mqcontroller.agent.core.ledger.SlaveLedger;
 import io.mqcontroller.agent.rocketmq.compat.ConfigStorage;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
+import io.mqcontroller.agent.rocketmq.compat.WakeableHaClient;
 import io.mqcontroller.agent.rocketmq.peers.Peers;
 import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
 import io.mqcontroller.agent.runtime.Clock;
@@ -18,6 +20,7 @@ import io.mqcontroller.agent.tables.PendingChange;
 import io.mqcontroller.agent.tables.SharedLedger;
 import io.mqcontroller.proto.config.StoreFiles;
 import io.netty.channel.ChannelHandlerContext;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,10 +44,13 @@ import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.body.EpochEntryCache;
 import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
+import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.MessageStore;
 import org.apache.rocketmq.store.ha.HAClient;
 import org.apache.rocketmq.store.ha.HAConnectionState;
 import org.apache.rocketmq.store.ha.HAService;
+import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
+import org.apache.rocketmq.store.ha.autoswitch.EpochFileCache;
 import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -69,14 +75,28 @@ class BrokerTablesTest {
     private final Map<Integer, NettyRequestProcessor> processors = new ConcurrentHashMap<>();
     private final List<BrokerTables> opened = new ArrayList<>();
     private volatile boolean exceedsFrames;
+    private volatile int knownEpoch;
+
+    /** Stands for the slave's connection, and is never started. */
+    private final class Replicating extends WakeableHaClient {
+        Replicating(DefaultMessageStore store) throws IOException {
+            super((AutoSwitchHAService) store.getHaService(), store, new EpochFileCache(), 2L);
+        }
+
+        @Override
+        public int newestKnownEpoch() {
+            return knownEpoch;
+        }
+    }
 
     BrokerTablesTest(@TempDir Path directory) throws Exception {
         log = new StoreReplica(directory.resolve("log"), 1, new ConcurrentHashMap<>()).open();
         master = UnstartedBroker.in(directory.resolve("master"), "enableSplitMetadata=true", "splitMetadataSize=4");
         master.setMessageStore(log.store());
         slave = UnstartedBroker.in(directory.resolve("slave"), "timerWheelEnable=false");
-        HAClient replicating = standIn(
-                HAClient.class, Map.of("getCurrentState", HAConnectionState.TRANSFER, "getMasterAddress", MASTER));
+        HAClient replicating = new Replicating(log.store());
+        replicating.updateMasterAddress(MASTER);
+        replicating.changeCurrentState(HAConnectionState.TRANSFER);
         HAService replication = standIn(HAService.class, Map.of("getHAClient", replicating));
         slave.setMessageStore(standIn(
                 MessageStore.class,
@@ -98,6 +118,9 @@ class BrokerTablesTest {
                 (method, arguments) -> processors.put((Integer) arguments[0], (NettyRequestProcessor) arguments[1])));
         ledger.lead();
         leading.beforeLead();
+        log.lead(3, Set.of(1L));
+        leading.lead();
+        knownEpoch = 2;
         ledger.expect(Set.of(2L));
         PendingChange change = PendingChange.begin(ledger, () -> leading.feedsOf(Set.of("topics")), PATIENCE_MS);
         createTopic("t");
@@ -107,6 +130,10 @@ class BrokerTablesTest {
 
         assertEquals(Outcome.CONFIRMED, outcome.get(PATIENCE_MS, TimeUnit.MILLISECONDS));
         assertTrue(hasTopic("t"));
+        within("the offsets have arrived")
+                .until(() -> following.master().orElseThrow().answers());
+        assertFalse(following.complete(), "its connection is older than the promotion");
+        knownEpoch = 3;
         within("all is copied").until(following::complete);
         assertEquals(Optional.of(new FollowedMaster(MASTER, true, true)), following.master());
 

@@ -9,6 +9,7 @@ import io.mqcontroller.agent.core.EpochHistory.Start;
 import io.mqcontroller.agent.core.ledger.Outcome;
 import io.mqcontroller.agent.rocketmq.compaction.CompactedTopics;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
+import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.MasterLog;
@@ -63,6 +64,7 @@ import org.apache.rocketmq.store.SelectMappedBufferResult;
 import org.apache.rocketmq.store.config.BrokerRole;
 import org.apache.rocketmq.store.config.FlushDiskType;
 import org.apache.rocketmq.store.ha.HAConnectionState;
+import org.apache.rocketmq.store.logfile.MappedFile;
 import org.apache.rocketmq.store.stats.BrokerStatsManager;
 import org.awaitility.core.ConditionFactory;
 import org.rocksdb.RocksDB;
@@ -297,7 +299,25 @@ public final class StoreReplica implements AutoCloseable {
             // RocketMQ sleeps for 3 s before it closes anything, and continues when that sleep is interrupted.
             Thread.currentThread().interrupt();
             store.shutdown();
+            closeFiles();
             store = null;
+        }
+    }
+
+    /** RocketMQ leaves that to the end of the process. A campaign opens thousands of stores in one. */
+    private void closeFiles() {
+        List<MappedFile> files =
+                new ArrayList<>(store.getCommitLog().getMappedFileQueue().getMappedFiles());
+        store.getConsumeQueueTable().values().stream()
+                .flatMap(topic -> topic.values().stream())
+                .flatMap(queue -> StoreInternals.filesOf(queue).stream())
+                .forEach(queue -> files.addAll(queue.getMappedFiles()));
+        try {
+            for (MappedFile file : files) {
+                file.getFileChannel().close();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

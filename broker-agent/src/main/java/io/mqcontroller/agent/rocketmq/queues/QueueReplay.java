@@ -150,8 +150,14 @@ final class QueueReplay {
             return;
         }
         QueueFiles files = QueueFiles.of(queue).orElseThrow();
-        Optional<QueueFiles.Slot> wrong = files.slotOf(derived.offset())
-                .filter(slot -> entries.isMeantFor(id, derived, slot))
+        Optional<QueueFiles.Slot> found = files.slotOf(derived.offset());
+        if (found.isEmpty() && queues.state(id).firstPosition() > derived.position()) {
+            // It has lost its first file. All its other entries are of later messages, so they are derived again too.
+            truncations++;
+            queues.delete(id);
+            return;
+        }
+        Optional<QueueFiles.Slot> wrong = found.filter(slot -> entries.isMeantFor(id, derived, slot))
                 // A first entry lies on one page. An expired one belongs to a queue that this message replaces.
                 .filter(slot -> derived.offset() > 0 || slot.logPosition() >= store.getMinPhyOffset());
         if (wrong.isPresent()) {

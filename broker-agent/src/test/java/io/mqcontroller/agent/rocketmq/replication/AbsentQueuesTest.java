@@ -89,6 +89,25 @@ class AbsentQueuesTest {
         group.check();
     }
 
+    @ParameterizedTest
+    @CsvSource({"SIMPLE, 0", "SIMPLE, 16", "BATCH, 0"})
+    void aLostFileWhoseMessagesAreAllBeyondTheConfirmOffsetIsRestored(Kind kind, int firstLostEntry) throws Exception {
+        group.create("late", kind);
+        Map<Path, byte[]> stale = checkpointsOf(second);
+        send(new QueueId("late", 0), 40, 12);
+        group.killAll();
+        restore(stale);
+        lose(
+                second,
+                (kind == Kind.BATCH ? "batchconsumequeue" : "consumequeue") + "/late/0/"
+                        + UtilAll.offset2FileName((long) firstLostEntry * ConsumeQueue.CQ_STORE_UNIT_SIZE));
+
+        group.startAll(second);
+
+        send(new QueueId("late", 0), 1, 12);
+        group.check();
+    }
+
     @Test
     void aQueueThatIsLostRightAfterItsRebuildFromTheMasterIsRestored() throws Exception {
         send(BUSY, 12, StoreReplica.FILE_BYTES / 2);
@@ -110,16 +129,9 @@ class AbsentQueuesTest {
         group.expire(List.of(first, second));
         StoreReplica fresh = group.newReplica(Storage.FILES);
         group.join(fresh, false);
-        Map<Path, byte[]> stale = new HashMap<>();
-        for (String name : List.of("checkpoint", "queueCheckpoint")) {
-            stale.put(
-                    fresh.folder().resolve(name),
-                    Files.readAllBytes(fresh.folder().resolve(name)));
-        }
+        Map<Path, byte[]> stale = checkpointsOf(fresh);
         group.killAll();
-        for (Map.Entry<Path, byte[]> file : stale.entrySet()) {
-            Files.write(file.getKey(), file.getValue());
-        }
+        restore(stale);
         tear(fresh, "consumequeue/filler/0", ConsumeQueue.CQ_STORE_UNIT_SIZE);
 
         group.startAll(fresh);
@@ -358,6 +370,21 @@ class AbsentQueuesTest {
     private void send(QueueId queue, int messages, int bytes) {
         for (int i = 0; i < messages; i++) {
             group.send(queue, bytes);
+        }
+    }
+
+    private static Map<Path, byte[]> checkpointsOf(StoreReplica replica) throws IOException {
+        Map<Path, byte[]> files = new HashMap<>();
+        for (String name : List.of("checkpoint", "queueCheckpoint")) {
+            Path file = replica.folder().resolve(name);
+            files.put(file, Files.readAllBytes(file));
+        }
+        return files;
+    }
+
+    private static void restore(Map<Path, byte[]> files) throws IOException {
+        for (Map.Entry<Path, byte[]> file : files.entrySet()) {
+            Files.write(file.getKey(), file.getValue());
         }
     }
 

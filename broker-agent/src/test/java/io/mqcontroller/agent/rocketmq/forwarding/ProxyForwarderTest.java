@@ -189,7 +189,7 @@ class ProxyForwarderTest {
         try (Socket client = client("")) {
             Received direct = next();
             CompletableFuture<Void> busyLoop = new CompletableFuture<>();
-            direct.ctx().executor().execute(busyLoop::join);
+            direct.ctx().channel().eventLoop().execute(busyLoop::join);
             AtomicBoolean inTurn = new AtomicBoolean(true);
             CompletableFuture<RemotingCommand> queued = plain.forward(
                     direct.ctx(), direct.request(), "127.0.0.1:" + server.localListenPort(), TIMEOUT_MS, inTurn::get);

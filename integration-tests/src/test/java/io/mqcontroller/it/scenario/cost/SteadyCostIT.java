@@ -2,6 +2,7 @@ package io.mqcontroller.it.scenario.cost;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
@@ -24,6 +25,9 @@ import java.util.stream.IntStream;
 import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -63,6 +67,8 @@ class SteadyCostIT extends ClusterScenario {
                                 .send(master, "first")
                                 .code()
                         == 0);
+        makeCertificate(master);
+        makeCertificate(slave);
         Map<Long, Long> mastersBefore = allocatedBytes(master);
         Map<Long, Long> slavesBefore = allocatedBytes(slave);
 
@@ -92,6 +98,13 @@ class SteadyCostIT extends ClusterScenario {
 
         long median = seconds.stream().skip(before).sorted().toList().get(IDLE_SECONDS / 2);
         assertAtMost(REQUESTS_PER_IDLE_SECOND, median, "requests per idle second");
+    }
+
+    /** A broker does that once, some seconds after its start, and allocates as much for it as for 5,000 sends. */
+    private static void makeCertificate(Broker broker) throws IOException {
+        try (SSLSocket socket = (SSLSocket) SSLSocketFactory.getDefault().createSocket("127.0.0.1", broker.port())) {
+            assertThrows(SSLHandshakeException.class, socket::startHandshake, "it is self-signed");
+        }
     }
 
     private static void send(Broker master) throws IOException {

@@ -466,8 +466,14 @@ final class LifecycleGroup implements AutoCloseable {
         replica.services()
                 .ifPresent(services -> await(
                         () -> "the timer of " + replica + " is at " + offset + ", not " + services.scheduledUntil(),
-                        () -> services.scheduledUntil() == offset
-                                || replica.store().getMinOffsetInQueue(StoreServices.TIMED.topic(), 0) == offset));
+                        () -> {
+                            // Repeatedly, as a slave does: RocketMQ's position can step back for a moment.
+                            if (!replica.equals(master)) {
+                                copyProgress(replica);
+                            }
+                            return services.scheduledUntil() == offset
+                                    || replica.store().getMinOffsetInQueue(StoreServices.TIMED.topic(), 0) == offset;
+                        }));
     }
 
     /** Waits for what a switchover waits for, and checks the consumer's view on every replica. */
@@ -480,7 +486,6 @@ final class LifecycleGroup implements AutoCloseable {
             await(
                     () -> unfit(slave),
                     () -> compared.getAsBoolean() && problem(slave).isEmpty());
-            copyProgress(slave);
             assertDeliveredBy(slave);
         }
         deletionsConfirmed = true;

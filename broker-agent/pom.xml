@@ -103,8 +103,8 @@
             <id>enforce</id>
             <configuration>
               <rules combine.self="override">
-                <requireJavaVersion><version>[17,)</version></requireJavaVersion>
-                <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
+                <requireJavaVersion><version>[25,)</version></requireJavaVersion>
+                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
                 <dependencyConvergence/>
                 <bannedDependencies>
                   <searchTransitive>true</searchTransitive>

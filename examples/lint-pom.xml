@@ -15,7 +15,7 @@
   <dependencyManagement>
     <dependencies>
       <!-- The version of the parent in spring-boot/pom.xml. Maven does not pass its managed versions on to this module. -->
-      <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-dependencies</artifactId><version>3.5.16</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-dependencies</artifactId><version>4.2.1</version><type>pom</type><scope>import</scope></dependency>
     </dependencies>
   </dependencyManagement>
 

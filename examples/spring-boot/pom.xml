@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>3.5.16</version>
+    <version>4.2.1</version>
     <relativePath/>
   </parent>
 
@@ -16,7 +16,7 @@
   <description>A producer and a listener with rocketmq-spring.</description>
 
   <properties>
-    <java.version>17</java.version>
+    <java.version>25</java.version>
     <!-- Lets a larger build run one test of another module with -Dtest. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
   </properties>

@@ -40,6 +40,7 @@
         <!-- The broker image contains these libraries. -->
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
+        <version>2.9.3</version>
         <executions>
           <execution>
             <goals><goal>makeBom</goal></goals>

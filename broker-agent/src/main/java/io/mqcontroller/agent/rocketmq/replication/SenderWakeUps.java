@@ -28,8 +28,8 @@ final class SenderWakeUps extends WaitNotifyObject {
     @Override
     public void allWaitForRunning(long ms) {
         Thread current = Thread.currentThread();
-        if (!senders.containsKey(current.getId())) {
-            senders.put(current.getId(), current);
+        if (!senders.containsKey(current.threadId())) {
+            senders.put(current.threadId(), current);
             senders.values().removeIf(sender -> !sender.isAlive());
             waitingThreadTable.keySet().retainAll(senders.keySet());
         }

@@ -22,11 +22,11 @@ class SenderWakeUpsTest {
             Thread sender = new Thread(() -> wakeUps.allWaitForRunning(1));
             sender.start();
             sender.join();
-            lastId = sender.getId();
+            lastId = sender.threadId();
         }
 
         Field table = WaitNotifyObject.class.getDeclaredField("waitingThreadTable");
         table.setAccessible(true);
-        assertEquals(Set.of(Thread.currentThread().getId(), lastId), ((Map<?, ?>) table.get(wakeUps)).keySet());
+        assertEquals(Set.of(Thread.currentThread().threadId(), lastId), ((Map<?, ?>) table.get(wakeUps)).keySet());
     }
 }

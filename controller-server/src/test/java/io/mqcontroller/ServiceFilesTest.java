@@ -17,8 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The systemd units and the Debian package agree with {@code docs/security.md} about who can read secrets. */
 class ServiceFilesTest {
     /** Shell functions take the place of everything that would change this machine. */
-    private static final String WITHOUT_SIDE_EFFECTS =
-            """
+    private static final String WITHOUT_SIDE_EFFECTS = """
             getent() { :; }
             useradd() { :; }
             systemctl() { :; }

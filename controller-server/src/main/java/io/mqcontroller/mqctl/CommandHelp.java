@@ -14,8 +14,7 @@ final class CommandHelp extends Help {
     static final String GLOBAL_OPTIONS = "Global options:";
     static final String EXAMPLES = "Examples:";
 
-    private static final String TASKS =
-            """
+    private static final String TASKS = """
 
             See what is happening:
               mqctl status                        controllers, masters and slaves
@@ -41,8 +40,7 @@ final class CommandHelp extends Help {
             "mqctl help --all" lists all commands, global options and exit codes.
             """;
 
-    private static final String CHOICE_OF_CHECK =
-            """
+    private static final String CHOICE_OF_CHECK = """
             Which check to use:
               status  for a first look at the controllers and the groups
               health  in scripts and probes, which need an exit code

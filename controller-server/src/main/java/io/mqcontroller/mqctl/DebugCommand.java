@@ -128,9 +128,11 @@ final class DebugCommand extends CommandGroup {
         /** What each controller says of itself, in a folder of its own. */
         private static Map<String, String> textsOf(Controllers controllers) throws CallException {
             Map<String, String> texts = new LinkedHashMap<>();
-            for (Answer answer : controllers.askEach(controllers.discover(), () -> ClientFrame.newBuilder()
-                    .setOperator(
-                            OperatorRequest.newBuilder().setDiagnostics(DiagnosticsRequest.getDefaultInstance())))) {
+            for (Answer answer : controllers.askEach(
+                    controllers.discover(),
+                    () -> ClientFrame.newBuilder()
+                            .setOperator(OperatorRequest.newBuilder()
+                                    .setDiagnostics(DiagnosticsRequest.getDefaultInstance())))) {
                 String folder = answer.endpoint().toString().replace(':', '_') + "/";
                 if (!answer.isThere()) {
                     texts.put(folder + "missing.txt", answer.failure() + "\n");

@@ -86,9 +86,11 @@ final class VerifyCommand extends SessionCommand {
                 .min()
                 .orElse(0);
         List<Endpoint> endpoints = there.stream().map(Node::endpoint).toList();
-        List<Answer> answers = controllers.askEach(endpoints, () -> ClientFrame.newBuilder()
-                .setOperator(OperatorRequest.newBuilder()
-                        .setStateHash(StateHashRequest.newBuilder().setIndex(index))));
+        List<Answer> answers = controllers.askEach(
+                endpoints,
+                () -> ClientFrame.newBuilder()
+                        .setOperator(OperatorRequest.newBuilder()
+                                .setStateHash(StateHashRequest.newBuilder().setIndex(index))));
         List<Said> said = new ArrayList<>();
         for (int i = 0; i < there.size(); i++) {
             said.add(new Said(there.get(i), hashOf(answers.get(i))));

@@ -29,12 +29,11 @@ public final class UnfitnessReader {
         if (text.isEmpty()) {
             return Optional.empty();
         }
-        Code code =
-                switch (sent) {
-                    case UNFIT_UNSPECIFIED -> ofReleasedText(text);
-                    case UNRECOGNIZED -> Code.OTHER;
-                    default -> Code.valueOf(sent.name().substring("UNFIT_".length()));
-                };
+        Code code = switch (sent) {
+            case UNFIT_UNSPECIFIED -> ofReleasedText(text);
+            case UNRECOGNIZED -> Code.OTHER;
+            default -> Code.valueOf(sent.name().substring("UNFIT_".length()));
+        };
         return code.because(text);
     }
 

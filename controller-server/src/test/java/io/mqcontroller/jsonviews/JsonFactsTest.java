@@ -9,10 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class JsonFactsTest {
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             {"a": 1}                | {"b": 2, "a": 1}              | true
             {"a": {}}               | {"a": {"b": 1}}               | true
             {"a": [{"b": 1}, {}]}   | {"a": [{"b": 1}, {"c": 1}]}   | true

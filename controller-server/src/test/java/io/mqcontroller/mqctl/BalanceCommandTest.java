@@ -72,16 +72,14 @@ class BalanceCommandTest {
     @Test
     void aDryRunOnlySaysWhatWouldMove() {
         assertEquals(0, ctl.run("balance", "--dry-run"));
-        assertEquals(
-                """
+        assertEquals("""
                 would move C/g0: broker 1 on 10.0.0.1 -> broker 2 on 10.0.0.2
                 would move C/g1: broker 1 on 10.0.0.1 -> broker 2 on 10.0.0.2
 
                 ZONE    MACHINE   MASTERS  WOULD BE
                 zone-a  10.0.0.1  4        2
                 zone-b  10.0.0.2  0        2
-                """,
-                ctl.output());
+                """, ctl.output());
         assertEquals(List.of(), asked);
     }
 

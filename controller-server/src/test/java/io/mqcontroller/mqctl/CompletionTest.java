@@ -22,8 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A real bash reads the script that the archive has, and completes with it. */
 class CompletionTest {
     /** Does what bash does when somebody presses the tabulator: calls the function that is named for the command. */
-    private static final String PRESS_TAB =
-            """
+    private static final String PRESS_TAB = """
             . "$1"
             shift
             # Can be used only while a line is edited.

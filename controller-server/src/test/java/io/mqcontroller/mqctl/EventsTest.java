@@ -74,14 +74,12 @@ class EventsTest {
     void theHistoryIsATable() {
         String table = new Renderer(Format.table, false)
                 .render(EventReports.list(List.of(LEADER, ELECTION), true, ZoneOffset.UTC));
-        assertEquals(
-                """
+        assertEquals("""
                 TIME                     INDEX  EVENT           GROUP       CHANGE                                    CAUSE                       TOOK
                 before the start         10     leader changed  -           n1 leads, term 3                          elected by the controllers  -
                 2023-11-14 22:13:20.123  12     master changed  C/broker-a  1 -> 2, epoch 5, set [1,2] -> [2]         master dead                 130 ms
                                                                               2, in sync: alive, epoch 4, offset 500
-                """,
-                table);
+                """, table);
     }
 
     @Test
@@ -116,15 +114,13 @@ class EventsTest {
                 members.toBuilder().setIndex(20).setAtWallMs(1_700_000_004_000L).build();
         List<Event> merged = Events.merge(List.of(set, elsewhere, drained, drained, members, sameMembers));
         assertEquals(List.of(set, elsewhere, drained, members), merged);
-        assertEquals(
-                """
+        assertEquals("""
                 TIME                     INDEX  EVENT            GROUP       CHANGE                                      CAUSE                   TOOK
                 2023-11-14 22:13:21.000  12     config changed   -           n1: enableElectUncleanMaster false -> true  operator at 10.0.0.9:5  -
                 2023-11-14 22:13:21.000  12     config changed   -           n2: enableElectUncleanMaster false -> true  operator at 10.0.0.9:5  -
                 2023-11-14 22:13:22.000  13     replica drained  C/broker-a  replica 2                                   operator                -
                 2023-11-14 22:13:23.000  14     members changed  -           n3 votes: voters [n0, n1, n3]               operator                -
-                """,
-                new Renderer(Format.table, false).render(EventReports.list(merged, false, ZoneOffset.UTC)));
+                """, new Renderer(Format.table, false).render(EventReports.list(merged, false, ZoneOffset.UTC)));
     }
 
     @Test

@@ -110,12 +110,10 @@ class GroupCheckCommandTest {
                 behind("b", EVERYTHING.toBuilder().setMessages(1_001)),
                 group("c", replica(2).setAlive(false).setSilentMs(13_600)));
         assertEquals(1, ctl.run("group", "check"));
-        assertEquals(
-                """
+        assertEquals("""
                 C/b: replica 2 lags by 1001 messages
                 C/c: replica 2 sent its last heartbeat 13.6 s ago
-                """,
-                ctl.output());
+                """, ctl.output());
         assertEquals(1, ctl.run("group", "check", "-o", "plain"));
         assertEquals(
                 "C/b\treplica 2 lags by 1001 messages\nC/c\treplica 2 sent its last heartbeat 13.6 s ago\n",

@@ -96,13 +96,11 @@ class GroupCommandTest {
     void aListHasALineForEachGroupOfAllPages() {
         groups = List.of(GROUP, named("D", "broker-b").toBuilder().setMaster(0).build());
         assertEquals(0, ctl.run("group", "list"));
-        assertEquals(
-                """
+        assertEquals("""
                 CLUSTER  GROUP     MASTER  MASTER ADDRESS  EPOCH  SYNC STATE SET  SET EPOCH  ALIVE  STATE
                 C        broker-a  1       10.0.0.1:10911  4      [1]             9          1/2    degraded
                 D        broker-b  -       -               4      [1]             9          1/2    no master
-                """,
-                ctl.output());
+                """, ctl.output());
     }
 
     @Test
@@ -135,8 +133,7 @@ class GroupCommandTest {
     @Test
     void aDescriptionHasEachReplicaAndWhyItCannotBeElected() {
         assertEquals(0, ctl.run("group", "describe", "broker-a"));
-        assertEquals(
-                """
+        assertEquals("""
                 C/broker-a is degraded
                 master 1 under masterEpoch 4; SyncStateSet [1] under syncStateSetEpoch 9
                 the master holds a lease, valid for another 1800 ms and renewed by each heartbeat
@@ -144,8 +141,7 @@ class GroupCommandTest {
                 ID  ADDRESS         ROLE           IN SYNC  ALIVE  HEARTBEAT   THROUGH  LOG EPOCH  OFFSET  LAG  ELECTABLE
                 1   10.0.0.1:10911  master, agent  yes      yes    120 ms ago  n0       4          5000    -    yes
                 2   10.0.0.2:10911  down           no       no     none yet    -        -          -       -    never heard of
-                """,
-                ctl.output());
+                """, ctl.output());
         assertEquals(0, ctl.run("group", "describe", "C/broker-a", "-o", "json"));
         assertTrue(ctl.output().contains("\"notElectable\" : \"never heard of\""), ctl.output());
         assertEquals("C", asked.get(1).getGroups().getCluster());
@@ -199,15 +195,13 @@ class GroupCommandTest {
                                 .setMaxOffset(4_000))
                 .build());
         assertEquals(0, ctl.run("group", "elect", "broker-a", "--to", "2", "--dry-run"));
-        assertEquals(
-                """
+        assertEquals("""
                 possible: replica 2 would become master
                 replica 1 at 10.0.0.1:10911: its commit log ends at 5000
                 replica 2 at 10.0.0.2:10911: its commit log ends at 4000
                 replica 2 lacks 1000 bytes that another replica has; that data would be lost
                 a replica that has not started yet may hold more messages, which would also be lost
-                """,
-                ctl.output());
+                """, ctl.output());
     }
 
     @Test

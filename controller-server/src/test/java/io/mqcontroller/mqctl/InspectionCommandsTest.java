@@ -234,13 +234,11 @@ class InspectionCommandsTest {
                 "jRaftServerId=a:1\njRaftInitConf=a:1,b:1\njRaftControllerRPCAddr=a:2,b:2\n");
 
         assertEquals(0, ctl.run("config", "import", file.toString()));
-        assertEquals(
-                """
+        assertEquals("""
                 controllerDLegerGroup = jRaft-Controller
                 controllerDLegerPeers = n0-a:2;n1-b:2
                 controllerDLegerSelfId = n0
-                """,
-                ctl.output());
+                """, ctl.output());
         assertEquals(
                 2,
                 ctl.run(

@@ -64,13 +64,11 @@ class NodeCommandTest {
     @Test
     void membersAreShown() {
         assertEquals(0, ctl.run("node", "list"));
-        assertEquals(
-                """
+        assertEquals("""
                 ID  PART     LEADER  LAG   ADDRESS        FOR BROKERS
                 n0  voter    *       0     10.0.0.1:9877  10.0.0.1:9877
                 n1  learner  -       5000  10.0.0.1:9877  10.0.0.1:9877
-                """,
-                ctl.output());
+                """, ctl.output());
     }
 
     @Test

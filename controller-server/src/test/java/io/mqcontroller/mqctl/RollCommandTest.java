@@ -136,8 +136,9 @@ class RollCommandTest {
 
     private void forbidWrites(ReplicaDetails.Builder replica) {
         replica.setUnfit("the brokerPermission of replica " + replica.getBrokerId() + " forbids writes");
-        if (group.getReplicasList().stream().skip(1).noneMatch(slave -> slave.getUnfit()
-                .isEmpty())) {
+        if (group.getReplicasList().stream()
+                .skip(1)
+                .noneMatch(slave -> slave.getUnfit().isEmpty())) {
             group.getAssessmentBuilder().setAcceptsWrites(true).clearProblems().addProblems("NO_OTHER_IN_SYNC");
         }
     }

@@ -99,8 +99,7 @@ class StoreLogTest {
     @Test
     void eachChangeIsALineInWords() {
         assertEquals(0, ctl.run("store", "log", "-c", config), ctl::errors);
-        assertEquals(
-                """
+        assertEquals("""
                 INDEX  TERM  COMMITTED  GROUP       WHAT
                 1      1     yes        -           a leader begins its term
                 2      1     yes        C/broker-a  group created
@@ -108,8 +107,7 @@ class StoreLogTest {
                 3      1     yes        C/broker-a  master 1 under epoch 1, in sync [1] at epoch 1 (first)
                 4      1     not known  C/broker-b  group created
                 5      1     not known  C/broker-b  replica 1 added at 10.0.0.1:10921; not applied, because its leader had lost leadership
-                """,
-                ctl.output());
+                """, ctl.output());
     }
 
     @Test

@@ -28,9 +28,7 @@ class UpgradeCommandTest {
 
     @BeforeEach
     void writeAConfigurationThatIsRight() throws IOException {
-        ready = Files.writeString(
-                folder.resolve("new.conf"),
-                """
+        ready = Files.writeString(folder.resolve("new.conf"), """
                 brokerName=broker-a
                 enableControllerMode=true
                 controllerAddr=10.0.0.1:9877
@@ -168,9 +166,7 @@ class UpgradeCommandTest {
     @Test
     void whatOnlyRocketMqsLauncherMisreadsIsAToDo() throws IOException {
         Path store = log.writeTo(folder.resolve("store"));
-        Files.writeString(
-                ready,
-                """
+        Files.writeString(ready, """
                 brokerName = broker-a
                 enableControllerMode = true # why
                 ControllerAddr = 10.0.0.1:9877

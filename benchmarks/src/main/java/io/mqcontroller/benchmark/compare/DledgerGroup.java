@@ -129,8 +129,9 @@ final class DledgerGroup implements ReplicaGroup {
                         "term", Objects.requireNonNull(term),
                         "transferId", id(master),
                         "transfereeId", id(successor)));
-        Polling.until("the leadership has moved; the response was " + response, () -> leaderAmong(allBut(master))
-                .isPresent());
+        Polling.until(
+                "the leadership has moved; the response was " + response,
+                () -> leaderAmong(allBut(master)).isPresent());
     }
 
     private Broker awaitLeaderAmong(List<Broker> members) {

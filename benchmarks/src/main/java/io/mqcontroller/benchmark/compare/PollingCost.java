@@ -38,8 +38,9 @@ public final class PollingCost {
             int lines = client.lines().size();
             Duration before = cpuTime(server);
             client.input(kind + " " + count);
-            Polling.until("the client has sent its " + kind, () -> client.linesFrom(lines)
-                    .contains("DONE"));
+            Polling.until(
+                    "the client has sent its " + kind,
+                    () -> client.linesFrom(lines).contains("DONE"));
             long micros = cpuTime(server).minus(before).dividedBy(count).toNanos() / 1_000;
             System.out.println(
                     kind + ", round " + round + ": " + micros + " microseconds of the server's CPU time each");

@@ -157,8 +157,9 @@ public final class MetadataScale implements Callable<Integer> {
         new MetadataAdmin(group.master().address()).commit(List.of("group-0"), LOAD.topic(), ++committed);
         long beganNanos = System.nanoTime();
         for (Broker slave : group.slaves()) {
-            poll("the slave has the offset", () -> new MetadataAdmin(slave.address())
-                    .hasOffset("group-0", LOAD.topic(), committed));
+            poll(
+                    "the slave has the offset",
+                    () -> new MetadataAdmin(slave.address()).hasOffset("group-0", LOAD.topic(), committed));
         }
         return msSince(beganNanos);
     }

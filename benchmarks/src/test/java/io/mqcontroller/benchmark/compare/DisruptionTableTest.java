@@ -23,8 +23,7 @@ class DisruptionTableTest {
         table.addFigure(APACHE, "start, s", 4);
         table.remark(DLEDGER, "incomplete");
 
-        assertEquals(
-                """
+        assertEquals("""
                 | event | cluster | runs | median pause | worst pause | median recovery | worst recovery | median delay | worst delay | failed sends |
                 | --- | --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: |
                 | switchover | Apache's controller, 20 sends/s, client 5.5.1 | 3 | 0.20 | 0.90 | 1.50 | >60.00 | 0.03 | 0.03 | 8 |
@@ -40,8 +39,7 @@ class DisruptionTableTest {
                 | start, s | 3.50 | not run |
 
                 - DLedger mode, 20 sends/s, client 5.5.1: incomplete
-                """,
-                table.markdown());
+                """, table.markdown());
     }
 
     private static DisruptionTable.Run run(

@@ -17,13 +17,11 @@ class ComparisonTest {
         add(Side.UNMODIFIED, Metric.THROUGHPUT, 1_000, 2_000, 4_000);
         add(Side.AGENT, Metric.THROUGHPUT, 1_500, 1_000, 8_000);
 
-        assertEquals(
-                """
+        assertEquals("""
                 | row | metric | unmodified | agent | agent ÷ unmodified |
                 | --- | --- | ---: | ---: | ---: |
                 | base | messages/s | 2,000 | 1,500 | 1.50× (0.50 to 2.00) |
-                """,
-                comparison.markdown());
+                """, comparison.markdown());
     }
 
     @Test

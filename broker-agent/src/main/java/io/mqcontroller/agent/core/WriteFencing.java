@@ -74,12 +74,11 @@ final class WriteFencing implements AgentTask {
                 || shared.nowMs < promises.untilMs()) {
             return FENCED;
         }
-        long untilMs =
-                switch (shared.settings.leaseMode()) {
-                    case AVAILABLE -> Long.MAX_VALUE;
-                    case STRICT -> lease.untilMs();
-                    case SAFE -> isAlone() ? Long.MAX_VALUE : Math.max(lease.untilMs(), peers.confirmedUntilMs());
-                };
+        long untilMs = switch (shared.settings.leaseMode()) {
+            case AVAILABLE -> Long.MAX_VALUE;
+            case STRICT -> lease.untilMs();
+            case SAFE -> isAlone() ? Long.MAX_VALUE : Math.max(lease.untilMs(), peers.confirmedUntilMs());
+        };
         return untilMs > shared.nowMs ? untilMs : FENCED;
     }
 

@@ -40,8 +40,9 @@ public final class MethodHash {
             }
         };
         if (open.add(owner + name + descriptor)) {
-            files.bytes(owner).ifPresent(bytes -> new ClassReader(bytes)
-                    .accept(filter, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES));
+            files.bytes(owner)
+                    .ifPresent(bytes ->
+                            new ClassReader(bytes).accept(filter, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES));
         }
         CRC32 checksum = new CRC32();
         checksum.update(copy.toByteArray());

@@ -75,8 +75,9 @@ final class BrokerAddresses {
     /** The master of this group, if it is another broker, or the next process at this address. */
     Optional<String> otherMaster(StoreRoleSwitch roles) {
         if (!virtualIp.isUsed()) {
-            return members.otherMaster().or(() -> Optional.of(own.get())
-                    .filter(address -> ports.isHandedOver() && members.listThisBrokerAsMaster()));
+            return members.otherMaster()
+                    .or(() -> Optional.of(own.get())
+                            .filter(address -> ports.isHandedOver() && members.listThisBrokerAsMaster()));
         }
         // Name servers know the master by the virtual IP, which may still be on this machine.
         return Optional.ofNullable(roles.following())

@@ -163,10 +163,12 @@ final class ClientAssembly {
         routing.countPulls(deliveries.pulls());
         routing.admit(forwarding.admission());
         // A thread's first write allocates and clears a buffer for the largest message.
-        forwarding.admission().start(() -> broker.getMessageStore()
-                .getCommitLog()
-                .getPutMessageThreadLocal()
-                .get());
+        forwarding
+                .admission()
+                .start(() -> broker.getMessageStore()
+                        .getCommitLog()
+                        .getPutMessageThreadLocal()
+                        .get());
         routing.serveAgentRequests(agent, store.damageReports(), authentication.credentialsQuestion());
     }
 

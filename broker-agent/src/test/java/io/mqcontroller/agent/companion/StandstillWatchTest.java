@@ -115,8 +115,9 @@ class StandstillWatchTest {
         controller.record(2, EPOCH + 1, List.of(1L, 2L));
         watch.start();
 
-        await("the kill is due").atMost(60, TimeUnit.SECONDS).until(() -> logged.toString()
-                .contains("killFrozenBroker"));
+        await("the kill is due")
+                .atMost(60, TimeUnit.SECONDS)
+                .until(() -> logged.toString().contains("killFrozenBroker"));
         int lines = logged.size();
         int enough = polls.get() + 20;
         await("further polls").atMost(60, TimeUnit.SECONDS).until(() -> polls.get() > enough);

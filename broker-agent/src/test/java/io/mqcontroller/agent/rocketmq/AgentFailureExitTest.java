@@ -26,15 +26,14 @@ class AgentFailureExitTest {
             Runnable outOfThreads = () -> {
                 throw new OutOfMemoryError("unable to create native thread");
             };
-            Runnable work =
-                    switch (arguments[0]) {
-                        case "agent" ->
-                            AgentFailure.ifEnds(() -> {
-                                throw new IllegalStateException("a bug");
-                            });
-                        case "service" -> outOfThreads;
-                        default -> workerOfPool(outOfThreads);
-                    };
+            Runnable work = switch (arguments[0]) {
+                case "agent" ->
+                    AgentFailure.ifEnds(() -> {
+                        throw new IllegalStateException("a bug");
+                    });
+                case "service" -> outOfThreads;
+                default -> workerOfPool(outOfThreads);
+            };
             Thread thread = new Thread(work);
             thread.start();
             thread.join();

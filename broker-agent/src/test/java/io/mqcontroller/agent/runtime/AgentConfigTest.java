@@ -201,13 +201,11 @@ class AgentConfigTest {
                                 "asyncLearner", "yes",
                                 "masterLeaseMode", "brave",
                                 "masterLeaseMillis", "3"))));
-        assertEquals(
-                """
+        assertEquals("""
                 masterLeaseMillis must be from 300 to 60000 ms, not "3"
                 masterLeaseMode must be safe, available or strict, not "brave"
                 controllerAddr must be the host:port of each controller, separated by semicolons, not "h1"
-                asyncLearner must be true or false, not "yes\"""",
-                refused.getMessage());
+                asyncLearner must be true or false, not "yes\"""", refused.getMessage());
     }
 
     @Test

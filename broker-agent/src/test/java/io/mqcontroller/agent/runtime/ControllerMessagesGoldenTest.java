@@ -37,8 +37,7 @@ import org.junit.jupiter.api.Test;
 @NullMarked
 class ControllerMessagesGoldenTest {
     private static final List<String> FLAGS = List.of("learner", "resigns", "masterGone", "writesBlocked", "connected");
-    private static final String GROUP =
-            """
+    private static final String GROUP = """
             group {
               master: 1 master_epoch: 3 sync_state_set: [1, 2] sync_state_set_epoch: 4
               replicas { broker_id: 1 address: "a:1" ha_address: "a:2" alive: true zone: "east" }

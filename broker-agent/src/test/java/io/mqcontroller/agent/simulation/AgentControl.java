@@ -266,11 +266,13 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
 
     private void onAsked(AgentControl from, int fromLife, AgentAction.AskPeer ask, long master) {
         long question = ++lastQuestion;
-        questions.put(question, (confirms, known) -> simulation.network().send(broker, from.broker, () -> {
-            if (from.broker.life() == fromLife) {
-                from.step(new AgentEvent.PeerAnswered(ask.question(), confirms, known));
-            }
-        }));
+        questions.put(
+                question,
+                (confirms, known) -> simulation.network().send(broker, from.broker, () -> {
+                    if (from.broker.life() == fromLife) {
+                        from.step(new AgentEvent.PeerAnswered(ask.question(), confirms, known));
+                    }
+                }));
         step(new AgentEvent.PeerAsked(
                 question, master, ask.masterEpoch(), ask.brokerId(), ask.leaseMs(), ask.ackRule()));
     }

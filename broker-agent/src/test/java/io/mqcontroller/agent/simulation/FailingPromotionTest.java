@@ -58,9 +58,10 @@ class FailingPromotionTest {
     }
 
     private void awaitAllInSync() {
-        simulation.await("all are in sync", () -> group().filter(
-                        group -> group.syncStateSet().members().size() == 3)
-                .isPresent());
+        simulation.await(
+                "all are in sync",
+                () -> group().filter(group -> group.syncStateSet().members().size() == 3)
+                        .isPresent());
     }
 
     private void pass(long ms) {

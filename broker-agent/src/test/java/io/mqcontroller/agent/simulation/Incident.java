@@ -109,9 +109,14 @@ final class Incident {
         for (long atMs = BEGIN_MS; atMs < 20_000; atMs += 4_000) {
             delayMs = Math.min(2_000, delayMs + chance.between(400, 1_200));
             long delayUs = delayMs * 1_000;
-            at(atMs, () -> simulation.brokers().forEach(broker -> simulation
-                    .controllers()
-                    .forEach(controller -> simulation.network().slowDown(broker, controller, delayUs))));
+            at(
+                    atMs,
+                    () -> simulation
+                            .brokers()
+                            .forEach(broker -> simulation
+                                    .controllers()
+                                    .forEach(
+                                            controller -> simulation.network().slowDown(broker, controller, delayUs))));
         }
     }
 
@@ -119,8 +124,10 @@ final class Incident {
     private void claimEpochs() {
         requireNoElection();
         for (long atMs = BEGIN_MS; atMs < END_MS; atMs += chance.between(1, 500)) {
-            at(atMs, () -> ((AgentControl) chance.oneOf(simulation.brokers()).control())
-                    .claimEpoch(chance.oneOf(2, 50, 1_000_000, Integer.MAX_VALUE), chance.oneOf(0L, 2_000L)));
+            at(
+                    atMs,
+                    () -> ((AgentControl) chance.oneOf(simulation.brokers()).control())
+                            .claimEpoch(chance.oneOf(2, 50, 1_000_000, Integer.MAX_VALUE), chance.oneOf(0L, 2_000L)));
         }
     }
 

@@ -60,12 +60,16 @@ class LeaderAndMasterTest {
                 .orElseThrow();
         faultOfLeader.accept(leader);
         faultOfMaster.accept(master);
-        simulation.await("another controller leads", () -> simulation.controllers().stream()
-                .anyMatch(controller -> controller != leader && controller.isReadyLeader()));
-        return simulation.await("another one takes writes", () -> simulation.brokers().stream()
-                .anyMatch(broker -> broker != master
-                        && broker.isMaster()
-                        && broker.control().takesWrites()));
+        simulation.await(
+                "another controller leads",
+                () -> simulation.controllers().stream()
+                        .anyMatch(controller -> controller != leader && controller.isReadyLeader()));
+        return simulation.await(
+                "another one takes writes",
+                () -> simulation.brokers().stream()
+                        .anyMatch(broker -> broker != master
+                                && broker.isMaster()
+                                && broker.control().takesWrites()));
     }
 
     private static int inSync(Simulation simulation) {

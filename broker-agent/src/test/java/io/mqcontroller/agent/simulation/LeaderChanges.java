@@ -45,8 +45,9 @@ final class LeaderChanges {
             simulation.invariants().onBrokersHealthy();
             checkLiveness();
             for (int round = 0; round < ROUNDS; round++) {
-                after(round * ROUND_MS + chance.between(0, 500), () -> leader().ifPresent(
-                                leader -> play(kind, leader)));
+                after(
+                        round * ROUND_MS + chance.between(0, 500),
+                        () -> leader().ifPresent(leader -> play(kind, leader)));
             }
         });
     }

@@ -52,9 +52,11 @@ final class Lifecycle {
     private void fillDisk() {
         SimBroker broker = chance.oneOf(simulation.brokers());
         broker.log().saved().setFull(true);
-        simulation.time().after(chance.between(500_000, 3_000_000), () -> broker.log()
-                .saved()
-                .setFull(false));
+        simulation
+                .time()
+                .after(
+                        chance.between(500_000, 3_000_000),
+                        () -> broker.log().saved().setFull(false));
     }
 
     private void replaceStore(Consumer<BrokerLog> replacement) {

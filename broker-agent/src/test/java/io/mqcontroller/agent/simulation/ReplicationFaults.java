@@ -106,9 +106,11 @@ final class ReplicationFaults {
     }
 
     static void schedule(Simulation simulation, Chance chance, Kind kind) {
-        simulation.time().after((BEGIN_MS + chance.between(0, 500)) * 1_000, () -> new ReplicationFaults(
-                        simulation, chance)
-                .play(kind));
+        simulation
+                .time()
+                .after(
+                        (BEGIN_MS + chance.between(0, 500)) * 1_000,
+                        () -> new ReplicationFaults(simulation, chance).play(kind));
     }
 
     private void play(Kind kind) {

@@ -67,13 +67,15 @@ record Scenario(Function<Chance, Plan> plans, BiConsumer<Simulation, Chance> scr
     }
 
     static Scenario of(StoreLosses.Kind kind) {
-        return new Scenario(chance -> Plan.quiet(true, 300), (simulation, chance) -> new StoreLosses(simulation, chance)
-                .begin(kind));
+        return new Scenario(
+                chance -> Plan.quiet(true, 300),
+                (simulation, chance) -> new StoreLosses(simulation, chance).begin(kind));
     }
 
     static Scenario of(LeaseRace.Kind kind) {
-        return new Scenario(chance -> Plan.quiet(false, 300), (simulation, chance) -> new LeaseRace(simulation, chance)
-                .schedule(kind));
+        return new Scenario(
+                chance -> Plan.quiet(false, 300),
+                (simulation, chance) -> new LeaseRace(simulation, chance).schedule(kind));
     }
 
     private static Plan cornered(Chance chance, boolean allInSync) {

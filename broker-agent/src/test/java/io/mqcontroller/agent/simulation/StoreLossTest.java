@@ -24,10 +24,12 @@ class StoreLossTest {
         Simulation simulation = Simulation.of(seed, Scenario.of(StoreLosses.Kind.SUCCESSOR_UNHEARD));
         simulation.begin();
         simulation.await("the master has died", () -> simulation.counters().containsKey(Counter.CRASHES));
-        long tookMs = simulation.await("a master accepts writes", () -> simulation.brokers().stream()
-                .anyMatch(broker -> broker.isRunning()
-                        && broker.isMaster()
-                        && broker.control().takesWrites()));
+        long tookMs = simulation.await(
+                "a master accepts writes",
+                () -> simulation.brokers().stream()
+                        .anyMatch(broker -> broker.isRunning()
+                                && broker.isMaster()
+                                && broker.control().takesWrites()));
         assertTrue(tookMs < 4_000, "virtual time: " + tookMs);
     }
 }

@@ -41,8 +41,9 @@ class UpgradeSimulationTest {
     void theLongestLogWins(long seed) {
         Simulation simulation = Simulation.of(seed, Plan.quiet(true, 300).with(new Upgrade(true, false)));
         // A broker without data does not wait for others: it may be the first of a new group.
-        simulation.brokers().stream().filter(broker -> broker.logSize() == 0).forEach(broker -> broker.log()
-                .append(-1));
+        simulation.brokers().stream()
+                .filter(broker -> broker.logSize() == 0)
+                .forEach(broker -> broker.log().append(-1));
         int longest =
                 simulation.brokers().stream().mapToInt(SimBroker::logSize).max().orElseThrow();
         simulation.begin();

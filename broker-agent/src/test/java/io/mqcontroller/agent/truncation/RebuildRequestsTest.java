@@ -75,8 +75,9 @@ class RebuildRequestsTest {
 
         assertTrue(response.getDiscards());
         assertEquals(List.of(), StoreFiles.list(log, any -> true));
-        assertEquals(List.of(root.resolve("set-aside-1")), StoreFiles.list(root, file -> file.toString()
-                .contains("set-aside")));
+        assertEquals(
+                List.of(root.resolve("set-aside-1")),
+                StoreFiles.list(root, file -> file.toString().contains("set-aside")));
         REPLACED.forEach(file -> assertFalse(Files.exists(root.resolve(file)), file));
         KEPT.forEach(file -> assertTrue(Files.exists(root.resolve(file)), file));
     }

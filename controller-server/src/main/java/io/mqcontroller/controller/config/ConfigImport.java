@@ -21,9 +21,10 @@ public final class ConfigImport {
     public static SortedMap<String, String> of(Path file) throws InvalidConfigException {
         ConfigFile given = read(file);
         SortedMap<String, String> values = new TreeMap<>();
-        given.values().forEach((name, text) -> Settings.namedInAnyCase(name)
-                .filter(setting -> !text.isEmpty())
-                .ifPresent(setting -> values.put(setting.name(), text)));
+        given.values()
+                .forEach((name, text) -> Settings.namedInAnyCase(name)
+                        .filter(setting -> !text.isEmpty())
+                        .ifPresent(setting -> values.put(setting.name(), text)));
         boolean ofJRaft = "jRaft".equalsIgnoreCase(given.values().get("controllerType"));
         if (ofJRaft || !values.containsKey(Settings.PEERS.name())) {
             values.putAll(

@@ -238,12 +238,13 @@ public final class ConfigLoader {
         }
         ChangesFile changes = ChangesFile.in(Settings.STORE.type().parse(store.text()));
         try {
-            changes.read().forEach((name, text) -> Settings.named(name)
-                    .filter(Setting::changeable)
-                    .ifPresentOrElse(
-                            setting -> take(setting, name, text, "", changes.origin()),
-                            () -> mistakes.add(
-                                    changes.path() + ": " + name + " is not a key that can be changed at run time")));
+            changes.read()
+                    .forEach((name, text) -> Settings.named(name)
+                            .filter(Setting::changeable)
+                            .ifPresentOrElse(
+                                    setting -> take(setting, name, text, "", changes.origin()),
+                                    () -> mistakes.add(changes.path() + ": " + name
+                                            + " is not a key that can be changed at run time")));
         } catch (IOException e) {
             mistakes.add(changes.path() + ": cannot be read: " + e.getMessage());
         }

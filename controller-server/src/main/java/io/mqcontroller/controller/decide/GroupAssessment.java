@@ -139,8 +139,10 @@ public record GroupAssessment(
         List<Finding> found = new ArrayList<>();
         whyNoWrites().ifPresent(found::add);
         if (group.hasOpenLoss()) {
-            found.add(new Finding(Reason.MESSAGES_LOST, those(id -> group.losses().stream()
-                    .anyMatch(loss -> loss.isOpen() && loss.replica().equals(id)))));
+            found.add(new Finding(
+                    Reason.MESSAGES_LOST,
+                    those(id -> group.losses().stream()
+                            .anyMatch(loss -> loss.isOpen() && loss.replica().equals(id)))));
         }
         health().drops().ifPresent(found::add);
         if (paused) {
@@ -169,12 +171,10 @@ public record GroupAssessment(
     }
 
     private Finding withMeasuredCause(Finding finding) {
-        Function<BrokerId, Optional<String>> cause =
-                switch (finding.reason()) {
-                    case TOO_FEW_IN_SYNC, NO_OTHER_IN_SYNC, REPLICA_NOT_IN_SYNC, REPLICA_UNFIT ->
-                        this::measuredObstacle;
-                    default -> id -> Optional.empty();
-                };
+        Function<BrokerId, Optional<String>> cause = switch (finding.reason()) {
+            case TOO_FEW_IN_SYNC, NO_OTHER_IN_SYNC, REPLICA_NOT_IN_SYNC, REPLICA_UNFIT -> this::measuredObstacle;
+            default -> id -> Optional.empty();
+        };
         return finding.replicas().stream()
                 .flatMap(id -> cause.apply(id).stream())
                 .findFirst()

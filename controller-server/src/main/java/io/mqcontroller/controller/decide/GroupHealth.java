@@ -123,8 +123,9 @@ public record GroupHealth(BrokerGroup group, Function<BrokerId, HealthFacts> fac
                 .findFirst()
                 .ifPresent(id -> found.add(new Finding(
                         Reason.SENDS_FAIL, List.of(id), facts.apply(id).sends().lastFailure())));
-        group.masterReplica().ifPresent(master -> whyNoRouteTo(master)
-                .ifPresent(detail -> found.add(new Finding(Reason.NO_ROUTE, List.of(master.id()), detail))));
+        group.masterReplica()
+                .ifPresent(master -> whyNoRouteTo(master)
+                        .ifPresent(detail -> found.add(new Finding(Reason.NO_ROUTE, List.of(master.id()), detail))));
         List<BrokerId> reporting =
                 replicas().filter(id -> !warnings(id).isEmpty()).toList();
         if (!reporting.isEmpty()) {

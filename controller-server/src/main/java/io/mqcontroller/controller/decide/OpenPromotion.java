@@ -32,8 +32,9 @@ public final class OpenPromotion {
             BrokerGroup before, LivenessView live, MetadataRecord.MasterChanged change) {
         if (change.master().isEmpty()) {
             // The former members are in the set again. Replicas with empty logs may still join a first election.
-            return before.promotion().filter(Promotion::groupIsEmpty).filter(open -> change.syncStateSet()
-                    .equals(before.syncStateSet()));
+            return before.promotion()
+                    .filter(Promotion::groupIsEmpty)
+                    .filter(open -> change.syncStateSet().equals(before.syncStateSet()));
         }
         BrokerId winner = change.master().get();
         if (change.unclean() || !awaitsLease(before.replicas().get(winner), live)) {

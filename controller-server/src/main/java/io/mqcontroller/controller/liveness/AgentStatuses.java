@@ -136,9 +136,10 @@ public final class AgentStatuses {
 
     /** The newest status of the replica's agent. */
     public Optional<AgentStatus> of(ReplicaKey key) {
-        return Optional.ofNullable(agents.get(key)).map(said -> said.status.toBuilder()
-                .setLeaseRemainingMs(said.leaseRemainingMs)
-                .build());
+        return Optional.ofNullable(agents.get(key))
+                .map(said -> said.status.toBuilder()
+                        .setLeaseRemainingMs(said.leaseRemainingMs)
+                        .build());
     }
 
     public Optional<AgentRole> roleOf(ReplicaKey key) {

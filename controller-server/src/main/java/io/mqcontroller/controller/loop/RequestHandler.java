@@ -146,8 +146,9 @@ final class RequestHandler {
             return;
         }
         ClusterMetadata state = log.speculative();
-        long next = state.group(key).map(BrokerGroup::nextBrokerId).orElseGet(() -> state.tombstone(key)
-                .nextBrokerId());
+        long next = state.group(key)
+                .map(BrokerGroup::nextBrokerId)
+                .orElseGet(() -> state.tombstone(key).nextBrokerId());
         log.confirm(answer, new Reply.Done<>(next));
     }
 

@@ -46,8 +46,10 @@ public final class ElectionPauses implements LeaderTask {
 
     @Override
     public void onLeading(long term) {
-        log.committed().metadata().groups().forEach((key, group) -> group.pause()
-                .ifPresent(pause -> paused.add(key)));
+        log.committed()
+                .metadata()
+                .groups()
+                .forEach((key, group) -> group.pause().ifPresent(pause -> paused.add(key)));
         dueMs = clock.nowMs();
     }
 

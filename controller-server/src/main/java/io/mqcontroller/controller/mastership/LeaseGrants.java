@@ -47,12 +47,14 @@ public final class LeaseGrants {
                 elections.onWritesEnded(
                         group, clock.nowMs() - heartbeat.handOver().pausedMs());
             }
-            heartbeat.handOver().to().ifPresent(heir -> elections
-                    .softState(group.key())
-                    .handsOver(group, heir));
-            heartbeat.handOver().successor().ifPresent(successor -> elections
-                    .softState(group.key())
-                    .stopsFor(group, successor));
+            heartbeat
+                    .handOver()
+                    .to()
+                    .ifPresent(heir -> elections.softState(group.key()).handsOver(group, heir));
+            heartbeat
+                    .handOver()
+                    .successor()
+                    .ifPresent(successor -> elections.softState(group.key()).stopsFor(group, successor));
             elections.mayBeNeeded(group.key());
             observer.onLeaseGivenBack(group.key());
             LOG.info(

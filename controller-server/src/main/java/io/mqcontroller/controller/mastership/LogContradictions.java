@@ -67,8 +67,9 @@ public final class LogContradictions {
 
     /** Takes the known foreign logs from a state that was restored from a snapshot. */
     public void restore(ClusterMetadata state) {
-        state.groups().forEach((key, group) -> group.replicas()
-                .forEach((id, replica) -> foreign.recorded(new ReplicaKey(key, id), replica.partedAt())));
+        state.groups()
+                .forEach((key, group) -> group.replicas()
+                        .forEach((id, replica) -> foreign.recorded(new ReplicaKey(key, id), replica.partedAt())));
     }
 
     /** @param first whether the group had no master before */

@@ -73,8 +73,9 @@ public final class Losses implements LeaderTask {
         if (LossAccounting.mayHaveLostTail(before, live, winner)) {
             doubts.keySet().removeIf(key -> log.group(key).isEmpty());
             doubts.merge(
-                    before.key(), List.of(new Doubt(change.masterEpoch(), offset)), (older, newest) -> Stream.concat(
-                                    newest.stream(), older.stream())
+                    before.key(),
+                    List.of(new Doubt(change.masterEpoch(), offset)),
+                    (older, newest) -> Stream.concat(newest.stream(), older.stream())
                             .limit(MAX_DOUBTS)
                             .toList());
         }

@@ -82,12 +82,15 @@ public final class PreferredMasters implements LeaderTask {
     /** A replica that could not take over in between waits anew. */
     private void look() {
         SortedMap<GroupKey, Waiting> now = new TreeMap<>();
-        log.speculative().groups().forEach((key, group) -> preferred(group).ifPresent(id -> {
-            Waiting before = waiting.get(key);
-            boolean same =
-                    before != null && before.preferred().equals(id) && before.masterEpoch() == group.masterEpoch();
-            now.put(key, same ? before : new Waiting(id, group.masterEpoch(), clock.nowMs()));
-        }));
+        log.speculative()
+                .groups()
+                .forEach((key, group) -> preferred(group).ifPresent(id -> {
+                    Waiting before = waiting.get(key);
+                    boolean same = before != null
+                            && before.preferred().equals(id)
+                            && before.masterEpoch() == group.masterEpoch();
+                    now.put(key, same ? before : new Waiting(id, group.masterEpoch(), clock.nowMs()));
+                }));
         waiting = now;
     }
 

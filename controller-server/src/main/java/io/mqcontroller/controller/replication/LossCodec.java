@@ -38,10 +38,11 @@ public final class LossCodec {
                 .setBrokerId(loss.replica().value())
                 .setState(loss.state().name())
                 .setAtWallMs(loss.atWallMs());
-        loss.estimate().ifPresent(estimate -> builder.getEstimateBuilder()
-                .setMasterEpoch(estimate.masterEpoch())
-                .setBytes(estimate.bytes())
-                .setUnclean(estimate.unclean()));
+        loss.estimate()
+                .ifPresent(estimate -> builder.getEstimateBuilder()
+                        .setMasterEpoch(estimate.masterEpoch())
+                        .setBytes(estimate.bytes())
+                        .setUnclean(estimate.unclean()));
         loss.truncation().map(LossCodec::encode).ifPresent(builder::setTruncation);
         return builder.build();
     }

@@ -293,10 +293,11 @@ public final class GroupInspection {
                     .at(group.key(), replica.address(), report.silentMs(), clock.nowMs())
                     .ifPresent(start -> message.addAllWork(start.getWorkList()));
         }
-        agents.asSlave(group, id).ifPresent(slave -> message.setLagKnown(true)
-                .setLagBytes(slave.getLagBytes())
-                .setLagMs(slave.getLagMs())
-                .setConnectedToMaster(slave.getConnected()));
+        agents.asSlave(group, id)
+                .ifPresent(slave -> message.setLagKnown(true)
+                        .setLagBytes(slave.getLagBytes())
+                        .setLagMs(slave.getLagMs())
+                        .setConnectedToMaster(slave.getConnected()));
         return message;
     }
 

@@ -52,8 +52,9 @@ public record MessageLoss(
     }
 
     public long bytes() {
-        return truncation.map(tail -> tail.bytes() + tail.unreadableBytes()).orElseGet(() -> estimate.orElseThrow()
-                .bytes());
+        return truncation
+                .map(tail -> tail.bytes() + tail.unreadableBytes())
+                .orElseGet(() -> estimate.orElseThrow().bytes());
     }
 
     /** The counted messages that have not been resent; 0 for an estimate. */

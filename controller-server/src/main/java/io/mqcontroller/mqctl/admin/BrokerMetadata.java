@@ -44,9 +44,11 @@ public record BrokerMetadata(
         });
         forEach(groups.object("subscriptionGroupTable"), metadata.groups::put);
         metadata.groups.keySet().removeIf(SYSTEM_GROUPS.asMatchPredicate());
-        forEach(groups.object("forbiddenTable"), (group, bans) -> bans.names().stream()
-                .filter(topic -> (bans.number(topic) & READ_BAN) != 0)
-                .forEach(topic -> metadata.readBans.add(new Subscription(topic, group))));
+        forEach(
+                groups.object("forbiddenTable"),
+                (group, bans) -> bans.names().stream()
+                        .filter(topic -> (bans.number(topic) & READ_BAN) != 0)
+                        .forEach(topic -> metadata.readBans.add(new Subscription(topic, group))));
         forEach(
                 modes.object("messageRequestModeMap"),
                 (topic, byGroup) ->

@@ -140,8 +140,9 @@ public final class Contexts {
         current.ifPresent(name -> text.append(CURRENT).append('=').append(name).append('\n'));
         endpoints.forEach((name, where) -> {
             text.append(PREFIX).append(name).append('=').append(where).append('\n');
-            loginOf(name).forEach((option, value) -> text.append(BrokerConf.line(option + "." + name, value))
-                    .append('\n'));
+            loginOf(name)
+                    .forEach((option, value) -> text.append(BrokerConf.line(option + "." + name, value))
+                            .append('\n'));
         });
         try {
             Path absolute = file.toAbsolutePath();

@@ -22,12 +22,14 @@ public record ConfigChange(String key, String value) {
     }
 
     private List<Answer> ask(Controllers controllers, List<Endpoint> whom, boolean tryOnly) {
-        return controllers.askEach(whom, () -> ClientFrame.newBuilder()
-                .setOperator(OperatorRequest.newBuilder()
-                        .setConfigChange(ConfigChangeRequest.newBuilder()
-                                .setKey(key)
-                                .setValue(value)
-                                .setDryRun(tryOnly))));
+        return controllers.askEach(
+                whom,
+                () -> ClientFrame.newBuilder()
+                        .setOperator(OperatorRequest.newBuilder()
+                                .setConfigChange(ConfigChangeRequest.newBuilder()
+                                        .setKey(key)
+                                        .setValue(value)
+                                        .setDryRun(tryOnly))));
     }
 
     private static void assertWouldTakeIt(Answer answer) throws CallException {

@@ -131,15 +131,18 @@ public final class DoctorCommand extends SessionCommand {
 
     private List<Finding> security(Controllers controllers, List<Endpoint> whom, Map<Endpoint, String> ids) {
         Map<String, List<String>> gaps = new LinkedHashMap<>();
-        for (Answer answer : controllers.askEach(whom, () -> ClientFrame.newBuilder()
-                .setOperator(OperatorRequest.newBuilder().setSecurity(SecurityRequest.getDefaultInstance())))) {
+        for (Answer answer : controllers.askEach(
+                whom,
+                () -> ClientFrame.newBuilder()
+                        .setOperator(OperatorRequest.newBuilder().setSecurity(SecurityRequest.getDefaultInstance())))) {
             if (Controllers.isOk(answer)) {
                 certificates.add(
                         "controller " + ids.get(answer.endpoint()),
                         answer.frame().getOperator().getSecurity().getCertificateExpiryMs());
             }
-            gapOf(answer).ifPresent(gap -> gaps.computeIfAbsent(gap, same -> new ArrayList<>())
-                    .add(ids.get(answer.endpoint())));
+            gapOf(answer)
+                    .ifPresent(gap ->
+                            gaps.computeIfAbsent(gap, same -> new ArrayList<>()).add(ids.get(answer.endpoint())));
         }
         return gaps.isEmpty()
                 ? List.of(new Finding("security", "the controllers enforce authentication and TLS", ""))
@@ -166,8 +169,11 @@ public final class DoctorCommand extends SessionCommand {
     private static Map<String, MetricsText> metrics(
             Controllers controllers, List<Endpoint> whom, Map<Endpoint, String> ids) {
         Map<String, MetricsText> metrics = new TreeMap<>();
-        for (Answer answer : controllers.askEach(whom, () -> ClientFrame.newBuilder()
-                .setOperator(OperatorRequest.newBuilder().setDiagnostics(DiagnosticsRequest.getDefaultInstance())))) {
+        for (Answer answer : controllers.askEach(
+                whom,
+                () -> ClientFrame.newBuilder()
+                        .setOperator(OperatorRequest.newBuilder()
+                                .setDiagnostics(DiagnosticsRequest.getDefaultInstance())))) {
             if (Controllers.isOk(answer)) {
                 answer.frame().getOperator().getDiagnostics().getTextsList().stream()
                         .filter(text -> text.getName().equals(METRICS))

@@ -81,10 +81,12 @@ public final class Balancer {
     /** Empty, or why it was not done; what is in the way of one group is not in the way of others. */
     private static String switchOver(Controllers controllers, Move move) throws CallException {
         try {
-            controllers.askLeader(true, () -> ClientFrame.newBuilder()
-                    .setSwitchOver(SwitchOverRequest.newBuilder()
-                            .setGroup(move.group())
-                            .setTo(move.to().id())));
+            controllers.askLeader(
+                    true,
+                    () -> ClientFrame.newBuilder()
+                            .setSwitchOver(SwitchOverRequest.newBuilder()
+                                    .setGroup(move.group())
+                                    .setTo(move.to().id())));
             return "";
         } catch (CallException e) {
             if (e.exitCode() == ExitCode.UNAVAILABLE) {

@@ -56,13 +56,15 @@ public final class CleanGroupCommand extends SessionCommand {
                     ExitCode.USAGE,
                     what + " would be removed permanently; add --yes to confirm, or --dry-run to preview");
         }
-        controllers.askLeader(!dryRun, () -> ClientFrame.newBuilder()
-                .setOperator(OperatorRequest.newBuilder()
-                        .setCleanGroup(CleanGroupRequest.newBuilder()
-                                .setGroup(group.getGroup())
-                                .addAllBrokerIds(ids)
-                                .setIncludeLiving(includeLiving)
-                                .setDryRun(dryRun))));
+        controllers.askLeader(
+                !dryRun,
+                () -> ClientFrame.newBuilder()
+                        .setOperator(OperatorRequest.newBuilder()
+                                .setCleanGroup(CleanGroupRequest.newBuilder()
+                                        .setGroup(group.getGroup())
+                                        .addAllBrokerIds(ids)
+                                        .setIncludeLiving(includeLiving)
+                                        .setDryRun(dryRun))));
         session()
                 .print(new Report("Removal")
                         .field("group", Groups.name(group.getGroup()))

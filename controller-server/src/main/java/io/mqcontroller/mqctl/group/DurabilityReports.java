@@ -21,9 +21,11 @@ public final class DurabilityReports {
 
     static void addTo(Report report, GroupDetails group) {
         Map<String, List<String>> bySettings = new LinkedHashMap<>();
-        group.getReplicasList().stream().filter(ReplicaDetails::hasDurability).forEach(replica -> bySettings
-                .computeIfAbsent(text(replica.getDurability()), text -> new ArrayList<>())
-                .add(Long.toString(replica.getBrokerId())));
+        group.getReplicasList().stream()
+                .filter(ReplicaDetails::hasDurability)
+                .forEach(replica -> bySettings
+                        .computeIfAbsent(text(replica.getDurability()), text -> new ArrayList<>())
+                        .add(Long.toString(replica.getBrokerId())));
         bySettings.forEach((text, ids) ->
                 report.line(Plural.form(ids.size(), "replica ", "replicas ") + String.join(",", ids) + ": " + text));
         warnings(group).forEach(warning -> report.line(warning, Tone.BAD));

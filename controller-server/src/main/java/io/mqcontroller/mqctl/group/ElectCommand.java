@@ -84,12 +84,14 @@ public final class ElectCommand extends SessionCommand {
                         () -> "the election may still complete; \"mqctl group describe " + name
                                 + "\" shows the current master",
                         () -> controllers
-                                .askLeader(true, () -> ClientFrame.newBuilder()
-                                        .setElectMaster(ElectMasterRequest.newBuilder()
-                                                .setGroup(before.getGroup())
-                                                .setBrokerId(target)
-                                                .setDesignate(target != 0)
-                                                .setMayLose(mayLose)))
+                                .askLeader(
+                                        true,
+                                        () -> ClientFrame.newBuilder()
+                                                .setElectMaster(ElectMasterRequest.newBuilder()
+                                                        .setGroup(before.getGroup())
+                                                        .setBrokerId(target)
+                                                        .setDesignate(target != 0)
+                                                        .setMayLose(mayLose)))
                                 .getElectMaster());
         session()
                 .print(report(

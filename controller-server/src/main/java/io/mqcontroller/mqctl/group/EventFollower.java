@@ -82,10 +82,12 @@ public final class EventFollower {
     }
 
     private List<Event> news() throws CallException {
-        Map<Endpoint, List<Event>> answers = Events.askEach(controllers, endpoint -> Events.of(group, MOST).toBuilder()
-                // With those of the last entry: others may have come to it since.
-                .setAfterIndex(Math.max(0, lastIndex.getOrDefault(endpoint, beganAtIndex) - 1))
-                .build());
+        Map<Endpoint, List<Event>> answers = Events.askEach(
+                controllers,
+                endpoint -> Events.of(group, MOST).toBuilder()
+                        // With those of the last entry: others may have come to it since.
+                        .setAfterIndex(Math.max(0, lastIndex.getOrDefault(endpoint, beganAtIndex) - 1))
+                        .build());
         List<Event> all = new ArrayList<>();
         answers.forEach((endpoint, events) -> {
             all.addAll(events);

@@ -54,8 +54,10 @@ public final class Events {
             throws CallException {
         Map<Endpoint, List<Event>> told = new HashMap<>();
         String refusal = "";
-        for (Answer answer : controllers.askEach(controllers.discover(), endpoint -> ClientFrame.newBuilder()
-                .setOperator(OperatorRequest.newBuilder().setEvents(request.apply(endpoint))))) {
+        for (Answer answer : controllers.askEach(
+                controllers.discover(),
+                endpoint -> ClientFrame.newBuilder()
+                        .setOperator(OperatorRequest.newBuilder().setEvents(request.apply(endpoint))))) {
             if (Controllers.isOk(answer)) {
                 told.put(
                         answer.endpoint(),

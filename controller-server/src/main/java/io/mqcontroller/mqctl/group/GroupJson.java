@@ -57,9 +57,11 @@ final class GroupJson {
 
     private static final JsonView<GroupDetails> GROUP = JsonView.of(GroupDetails.getDefaultInstance())
             .group("group", GroupDetails::getGroup)
-            .set("replicas", group -> group.getReplicasList().stream()
-                    .map(replica -> fields(group, replica))
-                    .toList())
+            .set(
+                    "replicas",
+                    group -> group.getReplicasList().stream()
+                            .map(replica -> fields(group, replica))
+                            .toList())
             .set("problem", group -> Problems.PROBLEM.fields(group.getProblem()))
             .set(
                     "losses",

@@ -106,12 +106,14 @@ public final class Groups {
     public static boolean announce(Controllers controllers, GroupName group, Procedure procedure, GroupPhase phase)
             throws CallException {
         return controllers
-                .askLeader(false, () -> ClientFrame.newBuilder()
-                        .setOperator(OperatorRequest.newBuilder()
-                                .setAnnounce(AnnounceRequest.newBuilder()
-                                        .setGroup(group)
-                                        .setProcedure(procedure)
-                                        .setPhase(phase))))
+                .askLeader(
+                        false,
+                        () -> ClientFrame.newBuilder()
+                                .setOperator(OperatorRequest.newBuilder()
+                                        .setAnnounce(AnnounceRequest.newBuilder()
+                                                .setGroup(group)
+                                                .setProcedure(procedure)
+                                                .setPhase(phase))))
                 .getOperator()
                 .getAnnounce()
                 .getRecorded();
@@ -157,8 +159,10 @@ public final class Groups {
 
     private static GroupsReply page(Controllers controllers, GroupsRequest.Builder request) throws CallException {
         GroupsReply page = controllers
-                .askLeader(false, () -> ClientFrame.newBuilder()
-                        .setOperator(OperatorRequest.newBuilder().setGroups(request)))
+                .askLeader(
+                        false,
+                        () -> ClientFrame.newBuilder()
+                                .setOperator(OperatorRequest.newBuilder().setGroups(request)))
                 .getOperator()
                 .getGroups();
         GroupsReply.Builder assessed = page.toBuilder().clearGroups();

@@ -49,12 +49,14 @@ final class LogCheck {
         Map<Long, Long> orders = new TreeMap<>();
         GroupDetails group = Groups.named(controllers, name);
         controllers
-                .askLeader(true, () -> ClientFrame.newBuilder()
-                        .setOperator(OperatorRequest.newBuilder()
-                                .setCompareLogs(CompareLogsRequest.newBuilder()
-                                        .setGroup(group.getGroup())
-                                        .setBrokerId(id)
-                                        .setNewestBytes(newestBytes))))
+                .askLeader(
+                        true,
+                        () -> ClientFrame.newBuilder()
+                                .setOperator(OperatorRequest.newBuilder()
+                                        .setCompareLogs(CompareLogsRequest.newBuilder()
+                                                .setGroup(group.getGroup())
+                                                .setBrokerId(id)
+                                                .setNewestBytes(newestBytes))))
                 .getOperator()
                 .getCompareLogs()
                 .getOrdersList()

@@ -44,12 +44,11 @@ public record Loss(GroupDetails group, MessageLoss details) {
     public static Loss unrecorded(GroupDetails group, long brokerId, TruncationSummary tail) {
         boolean harmless = tail.getAcknowledged() == TruncationAck.TRUNCATION_ACK_NEVER
                 || tail.getMessages() == 0 && tail.getUnreadableBytes() == 0;
-        String state =
-                switch (tail.getState()) {
-                    case TRUNCATION_STATE_RESENT -> "RECOVERED";
-                    case TRUNCATION_STATE_DISMISSED -> "DISMISSED";
-                    case TRUNCATION_STATE_OPEN, UNRECOGNIZED -> harmless ? "HARMLESS" : "OPEN";
-                };
+        String state = switch (tail.getState()) {
+            case TRUNCATION_STATE_RESENT -> "RECOVERED";
+            case TRUNCATION_STATE_DISMISSED -> "DISMISSED";
+            case TRUNCATION_STATE_OPEN, UNRECOGNIZED -> harmless ? "HARMLESS" : "OPEN";
+        };
         return new Loss(
                 group,
                 MessageLoss.newBuilder()

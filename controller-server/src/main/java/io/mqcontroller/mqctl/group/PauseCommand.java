@@ -29,8 +29,10 @@ public abstract class PauseCommand extends SessionCommand {
             request.setGroup(Groups.named(controllers, name).getGroup());
         }
         return controllers
-                .askLeader(true, () -> ClientFrame.newBuilder()
-                        .setOperator(OperatorRequest.newBuilder().setPauseElections(request)))
+                .askLeader(
+                        true,
+                        () -> ClientFrame.newBuilder()
+                                .setOperator(OperatorRequest.newBuilder().setPauseElections(request)))
                 .getOperator()
                 .getPauseElections();
     }

@@ -34,12 +34,11 @@ public final class Phases {
 
     /** Without the group's name. */
     public static String text(GroupLifecycle lifecycle) {
-        String phase =
-                switch (lifecycle.getPhase()) {
-                    case GROUP_PHASE_ADDING -> "is being added, and its new topics are read-only";
-                    case GROUP_PHASE_RETIRING -> "is being retired, and its topics are read-only";
-                    default -> "is " + code(lifecycle);
-                };
+        String phase = switch (lifecycle.getPhase()) {
+            case GROUP_PHASE_ADDING -> "is being added, and its new topics are read-only";
+            case GROUP_PHASE_RETIRING -> "is being retired, and its topics are read-only";
+            default -> "is " + code(lifecycle);
+        };
         return phase + " (since " + Problems.since(lifecycle.getSinceWallMs()) + ", by " + lifecycle.getBy() + ")";
     }
 

@@ -94,11 +94,13 @@ public final class ReplaceReplicaCommand extends SessionCommand {
     }
 
     private void remove(Controllers controllers, GroupDetails group) throws CallException {
-        controllers.askLeader(true, () -> ClientFrame.newBuilder()
-                .setOperator(OperatorRequest.newBuilder()
-                        .setCleanGroup(CleanGroupRequest.newBuilder()
-                                .setGroup(group.getGroup())
-                                .addBrokerIds(old))));
+        controllers.askLeader(
+                true,
+                () -> ClientFrame.newBuilder()
+                        .setOperator(OperatorRequest.newBuilder()
+                                .setCleanGroup(CleanGroupRequest.newBuilder()
+                                        .setGroup(group.getGroup())
+                                        .addBrokerIds(old))));
     }
 
     private Report report(GroupDetails group, boolean there) {

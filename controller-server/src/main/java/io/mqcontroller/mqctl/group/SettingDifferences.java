@@ -30,10 +30,11 @@ public final class SettingDifferences {
             if (replica.getDurability().getClientSettingsCount() > 0 && !replica.getLearner()) {
                 ClientSettings settings =
                         new ClientSettings(replica.getDurability().getClientSettingsMap());
-                ClientSettings.keys().forEach(key -> idsByValueByKey
-                        .computeIfAbsent(key, first -> new LinkedHashMap<>())
-                        .computeIfAbsent(settings.get(key), first -> new ArrayList<>())
-                        .add(Long.toString(replica.getBrokerId())));
+                ClientSettings.keys()
+                        .forEach(key -> idsByValueByKey
+                                .computeIfAbsent(key, first -> new LinkedHashMap<>())
+                                .computeIfAbsent(settings.get(key), first -> new ArrayList<>())
+                                .add(Long.toString(replica.getBrokerId())));
             }
         }
         SortedMap<String, String> differences = new TreeMap<>();

@@ -145,13 +145,15 @@ public final class SwitchOverCommand extends SessionCommand {
                             () -> "the switchover still either completes or is rolled back; \"mqctl group describe "
                                     + name + "\" shows the current master",
                             () -> controllers
-                                    .askLeader(true, () -> ClientFrame.newBuilder()
-                                            .setSwitchOver(SwitchOverRequest.newBuilder()
-                                                    .setGroup(group.getGroup())
-                                                    .setTo(target)
-                                                    .setLimitMs(limit.toMillis())
-                                                    .setMaxLagBytes(maxLagBytes)
-                                                    .setMayLose(mayLose)))
+                                    .askLeader(
+                                            true,
+                                            () -> ClientFrame.newBuilder()
+                                                    .setSwitchOver(SwitchOverRequest.newBuilder()
+                                                            .setGroup(group.getGroup())
+                                                            .setTo(target)
+                                                            .setLimitMs(limit.toMillis())
+                                                            .setMaxLagBytes(maxLagBytes)
+                                                            .setMayLose(mayLose)))
                                     .getSwitchOver());
         } catch (CallException refusal) {
             throw refused(refusal);

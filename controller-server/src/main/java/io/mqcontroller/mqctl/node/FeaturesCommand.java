@@ -55,8 +55,10 @@ public final class FeaturesCommand extends SessionCommand {
             throw new CallException(ExitCode.UNAVAILABLE, cluster.whyUnreached());
         }
         boolean told = false;
-        for (Answer answer : controllers.askEach(answering, () -> ClientFrame.newBuilder()
-                .setOperator(OperatorRequest.newBuilder().setFeatures(FeaturesRequest.getDefaultInstance())))) {
+        for (Answer answer : controllers.askEach(
+                answering,
+                () -> ClientFrame.newBuilder()
+                        .setOperator(OperatorRequest.newBuilder().setFeatures(FeaturesRequest.getDefaultInstance())))) {
             if (Controllers.isOk(answer)) {
                 takeIn(answer.frame().getOperator().getFeatures());
                 told = true;

@@ -30,12 +30,11 @@ public final class HealthCommand extends SessionCommand {
         Report report = new Report("Health")
                 .field("health", cluster.health().name().toLowerCase(Locale.ROOT))
                 .field("reasons", reasons);
-        Tone tone =
-                switch (cluster.health()) {
-                    case OK -> Tone.GOOD;
-                    case DEGRADED -> Tone.WARNING;
-                    case DOWN -> Tone.BAD;
-                };
+        Tone tone = switch (cluster.health()) {
+            case OK -> Tone.GOOD;
+            case DEGRADED -> Tone.WARNING;
+            case DOWN -> Tone.BAD;
+        };
         if (session().isForScripts()) {
             report.table(new Table("HEALTH").row(cluster.health().name().toLowerCase(Locale.ROOT)));
         }

@@ -49,11 +49,13 @@ public final class LogCommand extends CommandGroup {
             Table table = new Table("ADDRESS", "LEVEL");
             List<Object> fields = new ArrayList<>();
             ExitCode worst = ExitCode.OK;
-            for (Answer answer : controllers.askEach(everybody, () -> ClientFrame.newBuilder()
-                    .setOperator(OperatorRequest.newBuilder()
-                            .setLogLevel(LogLevelRequest.newBuilder()
-                                    .setLogger(logger)
-                                    .setLevel(level))))) {
+            for (Answer answer : controllers.askEach(
+                    everybody,
+                    () -> ClientFrame.newBuilder()
+                            .setOperator(OperatorRequest.newBuilder()
+                                    .setLogLevel(LogLevelRequest.newBuilder()
+                                            .setLogger(logger)
+                                            .setLevel(level))))) {
                 String now = null;
                 if (answer.isThere()) {
                     now = Controllers.checked(answer.frame(), answer.endpoint())

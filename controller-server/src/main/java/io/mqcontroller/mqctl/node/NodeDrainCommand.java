@@ -25,10 +25,12 @@ public final class NodeDrainCommand {
             if (member.getNodeId().equals(id)) {
                 Endpoint endpoint = Endpoint.parse(member.getAdvertisedAddress());
                 Answer answer = controllers
-                        .askEach(List.of(endpoint), () -> ClientFrame.newBuilder()
-                                .setOperator(OperatorRequest.newBuilder()
-                                        .setNodeDrain(
-                                                NodeDrainRequest.newBuilder().setDrained(drained))))
+                        .askEach(
+                                List.of(endpoint),
+                                () -> ClientFrame.newBuilder()
+                                        .setOperator(OperatorRequest.newBuilder()
+                                                .setNodeDrain(NodeDrainRequest.newBuilder()
+                                                        .setDrained(drained))))
                         .get(0);
                 if (!answer.isThere()) {
                     throw new CallException(ExitCode.UNAVAILABLE, id + " does not respond: " + answer.failure());

@@ -63,8 +63,10 @@ public final class SecurityCommand extends SessionCommand {
         boolean unanswered = false;
         boolean rejected = false;
         boolean unchecked = false;
-        for (Answer answer : controllers.askEach(controllers.discover(), () -> ClientFrame.newBuilder()
-                .setOperator(OperatorRequest.newBuilder().setSecurity(SecurityRequest.getDefaultInstance())))) {
+        for (Answer answer : controllers.askEach(
+                controllers.discover(),
+                () -> ClientFrame.newBuilder()
+                        .setOperator(OperatorRequest.newBuilder().setSecurity(SecurityRequest.getDefaultInstance())))) {
             if (!answer.isThere() || answer.frame().getStatus().getCode() != StatusCode.OK) {
                 String why = answer.isThere() ? answer.frame().getStatus().getMessage() : answer.failure();
                 rejected |= answer.isRejected();

@@ -166,11 +166,13 @@ public final class SnapshotCommand extends CommandGroup {
 
         private static SnapshotReply ask(Controllers controllers, long capture, long offset) throws CallException {
             return controllers
-                    .askLeader(false, () -> ClientFrame.newBuilder()
-                            .setOperator(OperatorRequest.newBuilder()
-                                    .setSnapshot(SnapshotRequest.newBuilder()
-                                            .setCapture(capture)
-                                            .setOffset(offset))))
+                    .askLeader(
+                            false,
+                            () -> ClientFrame.newBuilder()
+                                    .setOperator(OperatorRequest.newBuilder()
+                                            .setSnapshot(SnapshotRequest.newBuilder()
+                                                    .setCapture(capture)
+                                                    .setOffset(offset))))
                     .getOperator()
                     .getSnapshot();
         }

@@ -50,9 +50,10 @@ public final class AgentConnections {
     /** Where the connected agents are, by the version that they run. */
     public SortedMap<String, SortedSet<String>> versions() {
         SortedMap<String, SortedSet<String>> versions = new TreeMap<>();
-        open.values().stream().filter(AgentConnection::isOfAgent).forEach(connection -> versions.computeIfAbsent(
-                        connection.version(), version -> new TreeSet<>())
-                .add(connection.caller()));
+        open.values().stream()
+                .filter(AgentConnection::isOfAgent)
+                .forEach(connection -> versions.computeIfAbsent(connection.version(), version -> new TreeSet<>())
+                        .add(connection.caller()));
         return versions;
     }
 

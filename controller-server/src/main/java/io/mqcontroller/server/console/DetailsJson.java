@@ -89,9 +89,11 @@ final class DetailsJson {
 
     private static final JsonView<GroupDetails> GROUP = JsonView.of(GroupDetails.getDefaultInstance())
             .group("name", GroupDetails::getGroup)
-            .set("replicas", group -> group.getReplicasList().stream()
-                    .map(DetailsJson::fields)
-                    .toList())
+            .set(
+                    "replicas",
+                    group -> group.getReplicasList().stream()
+                            .map(DetailsJson::fields)
+                            .toList())
             .set("troubleReason", group -> fields(group.getTroubleReason()))
             .set("problem", group -> ProblemJson.PROBLEM.fields(group.getProblem()))
             .set("replicaProblem", group -> ProblemJson.PROBLEM.fields(group.getReplicaProblem()))

@@ -55,8 +55,9 @@ final class RoutesCheck {
                 .join()
                 .map(state -> {
                     Set<String> names = new TreeSet<>();
-                    state.metadata().groups().forEach((key, group) -> group.master()
-                            .ifPresent(any -> names.add(key.brokerName())));
+                    state.metadata()
+                            .groups()
+                            .forEach((key, group) -> group.master().ifPresent(any -> names.add(key.brokerName())));
                     return names;
                 });
     }

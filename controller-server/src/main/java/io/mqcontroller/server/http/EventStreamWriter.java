@@ -50,8 +50,9 @@ final class EventStreamWriter implements HttpStream.Outlet {
             return false;
         }
         // Always by a task of the event loop, so that no event overtakes the header.
-        context.executor().execute(() -> context.writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(bytes)))
-                .addListener(ChannelFutureListener.CLOSE_ON_FAILURE));
+        context.executor()
+                .execute(() -> context.writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(bytes)))
+                        .addListener(ChannelFutureListener.CLOSE_ON_FAILURE));
         return true;
     }
 

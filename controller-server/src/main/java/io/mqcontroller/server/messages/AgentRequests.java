@@ -370,17 +370,16 @@ public final class AgentRequests {
     /** Describes a request for truncated messages for the audit log. */
     public static String describe(ReplicaTruncationRequest relayed) throws BadRequestException {
         TruncationRequest request = relayed.getRequest();
-        String action =
-                switch (request.getAction()) {
-                    case TRUNCATION_ACTION_LIST -> "list";
-                    case TRUNCATION_ACTION_SHOW -> "show";
-                    case TRUNCATION_ACTION_EXPORT -> "export";
-                    case TRUNCATION_ACTION_RESEND -> "resend";
-                    case TRUNCATION_ACTION_DISMISS -> "dismiss";
-                    case TRUNCATION_ACTION_REBUILD -> "rebuild";
-                    case TRUNCATION_ACTION_UNSPECIFIED, UNRECOGNIZED ->
-                        throw new BadRequestException("action must be LIST, SHOW, EXPORT, RESEND, DISMISS or REBUILD");
-                };
+        String action = switch (request.getAction()) {
+            case TRUNCATION_ACTION_LIST -> "list";
+            case TRUNCATION_ACTION_SHOW -> "show";
+            case TRUNCATION_ACTION_EXPORT -> "export";
+            case TRUNCATION_ACTION_RESEND -> "resend";
+            case TRUNCATION_ACTION_DISMISS -> "dismiss";
+            case TRUNCATION_ACTION_REBUILD -> "rebuild";
+            case TRUNCATION_ACTION_UNSPECIFIED, UNRECOGNIZED ->
+                throw new BadRequestException("action must be LIST, SHOW, EXPORT, RESEND, DISMISS or REBUILD");
+        };
         action += request.getDryRun() ? " (dry run)" : "";
         if (request.getAction() == TruncationAction.TRUNCATION_ACTION_REBUILD) {
             return action + " replica " + relayed.getBrokerId();

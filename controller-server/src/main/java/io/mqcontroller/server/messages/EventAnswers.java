@@ -40,8 +40,11 @@ public final class EventAnswers {
 
     private static Event withAddresses(EventHistory.Seen seen, ClusterMetadata metadata) {
         Event.Builder event = of(seen).toBuilder();
-        seen.event().group().flatMap(metadata::group).ifPresent(group -> group.replicas()
-                .forEach((id, replica) -> event.putAddresses(id.value(), replica.address())));
+        seen.event()
+                .group()
+                .flatMap(metadata::group)
+                .ifPresent(group ->
+                        group.replicas().forEach((id, replica) -> event.putAddresses(id.value(), replica.address())));
         return event.build();
     }
 
@@ -89,9 +92,11 @@ public final class EventAnswers {
                 .setBrokerId(StateMessages.id(operation.replica()))
                 .setController(operation.on().map(NodeId::value).orElse(""))
                 .setAskedBy(operation.by());
-        operation.change().ifPresent(change -> message.setKey(change.key())
-                .setValueBefore(change.before())
-                .setValue(change.after()));
+        operation
+                .change()
+                .ifPresent(change -> message.setKey(change.key())
+                        .setValueBefore(change.before())
+                        .setValue(change.after()));
     }
 
     private static EventKind kindOf(HistoryEvent.Kind kind) {

@@ -114,9 +114,11 @@ public final class ControllerMetrics implements ControllerObserver {
      */
     public void watch(
             Supplier<ControllerView> view, Supplier<Integer> mailboxDepth, Predicate<GroupKey> expectsOneReplica) {
-        gauge("broker.groups", "Registered broker groups.", view, v -> v.metadata()
-                .groups()
-                .size());
+        gauge(
+                "broker.groups",
+                "Registered broker groups.",
+                view,
+                v -> v.metadata().groups().size());
         gauge("replicas", "Registered replicas.", view, ControllerView::replicas);
         gauge(
                 "replicas.alive",

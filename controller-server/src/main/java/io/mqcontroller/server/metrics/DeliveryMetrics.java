@@ -62,9 +62,13 @@ final class DeliveryMetrics {
     }
 
     private void addIfPositive(String name, String unit, String help, ToDoubleFunction<GroupDeliveries> value) {
-        add(name, unit, help, (group, tags) -> Stream.of(value.applyAsDouble(group))
-                .filter(number -> number > 0)
-                .map(number -> MultiGauge.Row.of(tags, number)));
+        add(
+                name,
+                unit,
+                help,
+                (group, tags) -> Stream.of(value.applyAsDouble(group))
+                        .filter(number -> number > 0)
+                        .map(number -> MultiGauge.Row.of(tags, number)));
     }
 
     private void add(

@@ -30,8 +30,11 @@ final class MessageLossMetrics {
         bytes = metrics.multiGauge(
                 "lost", "bytes", "Size of the open losses; an estimate until an agent has counted them.");
         metrics.gauge(
-                "broker.groups.with.loss", "", "Groups with an open message loss.", view, now -> affected(now.get())
-                        .count());
+                "broker.groups.with.loss",
+                "",
+                "Groups with an open message loss.",
+                view,
+                now -> affected(now.get()).count());
         metrics.beforeEachPage(this::refresh);
     }
 

@@ -81,8 +81,12 @@ public final class Metrics implements AutoCloseable {
                 .tag("version", version)
                 .tag("java_version", Runtime.version().toString())
                 .register(registry);
-        gauge("disk.free", "bytes", "Free space on the disk of controllerStorePath.", store, path -> path.toFile()
-                .getUsableSpace());
+        gauge(
+                "disk.free",
+                "bytes",
+                "Free space on the disk of controllerStorePath.",
+                store,
+                path -> path.toFile().getUsableSpace());
     }
 
     /** The page for {@code /metrics}. */

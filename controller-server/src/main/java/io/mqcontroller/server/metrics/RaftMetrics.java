@@ -91,15 +91,21 @@ public final class RaftMetrics implements RaftListener {
                 "Index of the last Raft log entry that this controller has applied.",
                 status,
                 RaftStatus::appliedIndex);
-        gauge("last.index", "Index of the last entry in this controller's Raft log.", status, s -> s.last()
-                .index());
+        gauge(
+                "last.index",
+                "Index of the last entry in this controller's Raft log.",
+                status,
+                s -> s.last().index());
         gauge(
                 "durable.index",
                 "Index of the last Raft log entry on this controller's disk.",
                 status,
                 RaftStatus::durableIndex);
-        gauge("snapshot.index", "Index of the last entry in the latest snapshot.", status, s -> s.snapshot()
-                .index());
+        gauge(
+                "snapshot.index",
+                "Index of the last entry in the latest snapshot.",
+                status,
+                s -> s.snapshot().index());
         gauge(
                 "store.recovering",
                 "1 while this controller recovers a corrupt store from the leader and does not vote, otherwise 0.",
@@ -111,8 +117,11 @@ public final class RaftMetrics implements RaftListener {
                 status,
                 s -> s.health().impaired() ? 1 : 0);
         metrics.gauge(
-                "uncommitted", "bytes", "Size of the Raft log entries that are not yet committed.", status, s -> s.get()
-                        .uncommittedBytes());
+                "uncommitted",
+                "bytes",
+                "Size of the Raft log entries that are not yet committed.",
+                status,
+                s -> s.get().uncommittedBytes());
         metrics.gauge(
                 "cluster.voters",
                 "",

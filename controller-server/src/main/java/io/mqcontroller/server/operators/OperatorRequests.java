@@ -145,15 +145,14 @@ public final class OperatorRequests {
 
     private CompletionStage<ServerFrame.Builder> announce(AnnounceRequest request, AgentRequests requests)
             throws BadRequestException {
-        String what =
-                switch (request.getProcedure()) {
-                    case PROCEDURE_ADD_GROUP -> "add the group";
-                    case PROCEDURE_RETIRE_GROUP -> "retire the group";
-                    case PROCEDURE_CANCEL_RETIREMENT -> "cancel the retirement";
-                    case PROCEDURE_REBUILD_STOPPED_REPLICA -> "rebuild a stopped replica";
-                    case PROCEDURE_UNSPECIFIED, UNRECOGNIZED ->
-                        throw new BadRequestException("unknown procedure; upgrade the controllers");
-                };
+        String what = switch (request.getProcedure()) {
+            case PROCEDURE_ADD_GROUP -> "add the group";
+            case PROCEDURE_RETIRE_GROUP -> "retire the group";
+            case PROCEDURE_CANCEL_RETIREMENT -> "cancel the retirement";
+            case PROCEDURE_REBUILD_STOPPED_REPLICA -> "rebuild a stopped replica";
+            case PROCEDURE_UNSPECIFIED, UNRECOGNIZED ->
+                throw new BadRequestException("unknown procedure; upgrade the controllers");
+        };
         GroupKey group = requests.group(request.getGroup());
         Optional<Phase> phase = phaseOf(request.getPhase());
         if (phase.isEmpty()) {

@@ -191,8 +191,10 @@ final class PortUnification extends ByteToMessageDecoder {
         // It is read on meanwhile: otherwise nobody would notice that it has gone, and its handshake would be for
         // nothing.
         waiting = true;
-        protocols.tls().handlerFor(ctx.channel()).whenComplete((handler, failure) -> ctx.executor()
-                .execute(() -> {
+        protocols
+                .tls()
+                .handlerFor(ctx.channel())
+                .whenComplete((handler, failure) -> ctx.executor().execute(() -> {
                     if (failure == null) {
                         decryptWith(ctx, handler);
                     } else {

@@ -100,8 +100,9 @@ final class Answers {
     }
 
     private static Answer withMaster(Answer answer, BrokerGroup group) {
-        group.masterReplica().ifPresent(master -> answer.with("masterAddress", master.address())
-                .with("masterBrokerId", master.id().value()));
+        group.masterReplica()
+                .ifPresent(master -> answer.with("masterAddress", master.address())
+                        .with("masterBrokerId", master.id().value()));
         return answer;
     }
 }

@@ -39,12 +39,11 @@ final class CallerOfRequest {
 
     /** The replica for which a request speaks. A request for a new broker id speaks for none. */
     static ReplicaClaim claimOf(IncomingFrame frame) {
-        Field id =
-                switch (frame.code()) {
-                    case RequestCode.ALTER_SYNC_STATE_SET -> Field.MASTER_BROKER_ID;
-                    case RequestCode.APPLY_BROKER_ID -> Field.APPLIED_BROKER_ID;
-                    default -> Field.BROKER_ID;
-                };
+        Field id = switch (frame.code()) {
+            case RequestCode.ALTER_SYNC_STATE_SET -> Field.MASTER_BROKER_ID;
+            case RequestCode.APPLY_BROKER_ID -> Field.APPLIED_BROKER_ID;
+            default -> Field.BROKER_ID;
+        };
         if (frame.code() == RequestCode.GET_NEXT_BROKER_ID || !frame.has(id) || frame.isUnreadable(id)) {
             return ReplicaClaim.NONE;
         }

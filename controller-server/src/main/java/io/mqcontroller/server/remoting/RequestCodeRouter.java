@@ -258,10 +258,12 @@ final class RequestCodeRouter {
             pending.complete(Answer::success);
             return;
         }
-        completeByBlockingCall(pending, () -> configuration
-                .update(changes, by)
-                .map(refusal -> Answer.of(ResponseCode.NO_PERMISSION, refusal))
-                .orElseGet(Answer::success));
+        completeByBlockingCall(
+                pending,
+                () -> configuration
+                        .update(changes, by)
+                        .map(refusal -> Answer.of(ResponseCode.NO_PERMISSION, refusal))
+                        .orElseGet(Answer::success));
     }
 
     private Answer effectiveConfiguration() {

@@ -85,8 +85,11 @@ record TlsContexts(
             throws IOException {
         if (next.isPresent()) {
             List<RoleUri> before = RoleUri.among(inUse.map(TlsContexts::namesOf).orElse(List.of()));
-            RoleUri.checkReplacement(files.orElseThrow().certificate(), namesOf(next.get()), before, role -> role.role()
-                    .equals(RoleUri.CONTROLLER));
+            RoleUri.checkReplacement(
+                    files.orElseThrow().certificate(),
+                    namesOf(next.get()),
+                    before,
+                    role -> role.role().equals(RoleUri.CONTROLLER));
         }
     }
 

@@ -320,14 +320,13 @@ public final class Controllers {
     /** @throws CallException if the answer is a refusal; its exit code says of which kind */
     public static ServerFrame checked(ServerFrame frame, Endpoint from) throws CallException {
         Status status = frame.getStatus();
-        ExitCode code =
-                switch (status.getCode()) {
-                    case OK -> ExitCode.OK;
-                    case NOT_LEADER, OVERLOADED -> ExitCode.UNAVAILABLE;
-                    case BAD_REQUEST -> ExitCode.USAGE;
-                    case UNKNOWN_OUTCOME, UNSUPPORTED, STATUS_CODE_UNSPECIFIED, UNRECOGNIZED -> ExitCode.FAILED;
-                    default -> ExitCode.PRECONDITION;
-                };
+        ExitCode code = switch (status.getCode()) {
+            case OK -> ExitCode.OK;
+            case NOT_LEADER, OVERLOADED -> ExitCode.UNAVAILABLE;
+            case BAD_REQUEST -> ExitCode.USAGE;
+            case UNKNOWN_OUTCOME, UNSUPPORTED, STATUS_CODE_UNSPECIFIED, UNRECOGNIZED -> ExitCode.FAILED;
+            default -> ExitCode.PRECONDITION;
+        };
         if (code != ExitCode.OK) {
             throw new CallException(
                     code,

@@ -22,8 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ConfigLoaderTest {
-    private static final String ONE_OF_THREE =
-            """
+    private static final String ONE_OF_THREE = """
             controllerDLegerGroup = group1
             controllerDLegerPeers = n0-127.0.0.1:9877;n1-127.0.0.1:9878;n2-127.0.0.1:9879
             controllerDLegerSelfId = n1
@@ -34,8 +33,7 @@ class ConfigLoaderTest {
 
     @Test
     void aFileOfApachesControllerWorksUnchanged() throws Exception {
-        Loaded loaded = load(
-                """
+        Loaded loaded = load("""
                 enableControllerInNamesrv = true
                 controllerDLegerGroup = group1
                 controllerDLegerPeers = n0-127.0.0.1:9877;n1-127.0.0.1:9878;n2-127.0.0.1:9879
@@ -173,8 +171,7 @@ class ConfigLoaderTest {
 
     @Test
     void valuesAreReadAsPeopleTypeThem() throws Exception {
-        Loaded loaded = load(
-                """
+        Loaded loaded = load("""
                 ControllerDlegerGroup = "group1"
                 controllerDLegerPeers = n0-127.0.0.1:9877, n1-127.0.0.1:9878；n2-127.0.0.1：9879
                 controllerDLegerSelfId = 'n1'   # this one
@@ -190,8 +187,7 @@ class ConfigLoaderTest {
 
     @Test
     void membersOfJRaftAreImported() throws Exception {
-        String jRaft =
-                """
+        String jRaft = """
                 controllerType=jRaft
                 jRaftGroupId=jRaft-Controller
                 jRaftServerId=10.0.0.2:9880
@@ -334,8 +330,7 @@ class ConfigLoaderTest {
 
     @Test
     void hostNamesMayHaveDashesAndIpv6AddressesStandInBrackets() throws Exception {
-        Loaded loaded = load(
-                """
+        Loaded loaded = load("""
                 controllerDLegerGroup = g
                 controllerDLegerPeers = n0-mq-controller-0.mq-controller:9877; n1-[fd00::1]:9877
                 controllerDLegerSelfId = n1

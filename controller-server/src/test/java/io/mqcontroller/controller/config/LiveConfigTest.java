@@ -167,8 +167,7 @@ class LiveConfigTest {
                 controllerDLegerGroup=g
                 controllerDLegerPeers=n0-127.0.0.1:9877
                 controllerDLegerSelfId=n0
-                """
-                        + "controllerStorePath=" + folder.resolve("store") + "\n" + more);
+                """ + "controllerStorePath=" + folder.resolve("store") + "\n" + more);
         return ConfigLoader.load(Optional.of(file), Map.of(), "/home").live();
     }
 }

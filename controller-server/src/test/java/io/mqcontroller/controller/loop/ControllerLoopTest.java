@@ -193,11 +193,12 @@ class ControllerLoopTest {
         done(alter(second.service(), 1, ids(1), 2));
 
         start(gone);
-        await().atMost(PATIENCE).until(() -> members.get(gone)
-                .loop
-                .view()
-                .metadata()
-                .equals(second.loop.view().metadata()));
+        await().atMost(PATIENCE)
+                .until(() -> members.get(gone)
+                        .loop
+                        .view()
+                        .metadata()
+                        .equals(second.loop.view().metadata()));
     }
 
     @Test

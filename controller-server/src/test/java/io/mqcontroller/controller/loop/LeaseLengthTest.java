@@ -53,8 +53,9 @@ class LeaseLengthTest {
 
     private List<Long> recordedMs() {
         List<Long> recorded = new ArrayList<>();
-        h.raft.log.forEach(
-                entry -> RecordCodec.decode(entry.command()).records().forEach(record -> {
+        h.raft.log.forEach(entry -> RecordCodec.decode(entry.command())
+                .records()
+                .forEach(record -> {
                     if (record instanceof MetadataRecord.MasterLeaseChanged changed) {
                         recorded.add(changed.leaseMs());
                     }

@@ -91,8 +91,11 @@ public final class LoopBenchmark {
             measure("alter, " + CALLERS + " callers", 40_000, CALLERS, i -> alter(service, i));
         }
         measure("alter, 1 caller", 4_000, 1, i -> alter(service, i));
-        measure("replica info, " + CALLERS + " callers", 100_000, CALLERS, i -> service.replicaInfo(ref(i % groups))
-                .toCompletableFuture());
+        measure(
+                "replica info, " + CALLERS + " callers",
+                100_000,
+                CALLERS,
+                i -> service.replicaInfo(ref(i % groups)).toCompletableFuture());
         heartbeats(service);
         massDeath(service);
         System.gc();

@@ -19,8 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests what the doctor finds, and that each finding has its remedy. */
 class DiagnosisTest {
-    private static final String QUICK =
-            """
+    private static final String QUICK = """
             # HELP x
             mqcontroller_fsync_duration_seconds_bucket{le="0.005"} 98
             mqcontroller_fsync_duration_seconds_bucket{le="0.01"} 99

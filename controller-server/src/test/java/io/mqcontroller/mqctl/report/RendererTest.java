@@ -38,8 +38,7 @@ class RendererTest {
 
     @Test
     void jsonHasTheFieldsInTheirOrderUnderASchemaVersion() {
-        assertEquals(
-                """
+        assertEquals("""
                 {
                   "schemaVersion" : 1,
                   "kind" : "Sample",
@@ -59,14 +58,12 @@ class RendererTest {
                   "none" : [ ],
                   "word" : "yes"
                 }
-                """,
-                render(Format.json, true));
+                """, render(Format.json, true));
     }
 
     @Test
     void yamlHasTheSameFieldsAndQuotesWhatCouldBeSomethingElse() {
-        assertEquals(
-                """
+        assertEquals("""
                 schemaVersion: 1
                 kind: Sample
                 leader: null
@@ -80,8 +77,7 @@ class RendererTest {
                   - {}
                 none: []
                 word: 'yes'
-                """,
-                render(Format.yaml, true));
+                """, render(Format.yaml, true));
     }
 
     @Test
@@ -110,15 +106,13 @@ class RendererTest {
 
     @Test
     void aTableIsAlignedAndEndsNoLineWithSpaces() {
-        assertEquals(
-                """
+        assertEquals("""
                 ID      SIZE     HEALTH
                 n0      1.5 KiB  ok
                 longer  3 B
 
                 and a line
-                """,
-                render(Format.table, false));
+                """, render(Format.table, false));
     }
 
     @Test

@@ -19,15 +19,13 @@ class TableTextTest {
 
     @Test
     void theWidestColumnGoesOnInTheNextLine() {
-        assertEquals(
-                """
+        assertEquals("""
                 ID  WHAT                       END
                 1   it has never had a         x
                     master, and of its
                     replicas none is alive
                 2   -                          y
-                """,
-                atWidth(34));
+                """, atWidth(34));
     }
 
     @Test

@@ -402,12 +402,11 @@ class AgentConnectionTest {
         agent.service.next = CompletableFuture.completedFuture(new Reply.Refused<>(refusal, "because"));
         ServerFrame answer = agent.call(beat());
         assertEquals("because", answer.getStatus().getMessage());
-        String expected =
-                switch (refusal) {
-                    case AMBIGUOUS_GROUP -> "BAD_REQUEST";
-                    case CLEAN_REFUSED -> "PRECONDITION_FAILED";
-                    default -> refusal.name();
-                };
+        String expected = switch (refusal) {
+            case AMBIGUOUS_GROUP -> "BAD_REQUEST";
+            case CLEAN_REFUSED -> "PRECONDITION_FAILED";
+            default -> refusal.name();
+        };
         assertEquals(expected, answer.getStatus().getCode().name());
         assertEquals(ServerFrame.KindCase.KIND_NOT_SET, answer.getKindCase());
     }

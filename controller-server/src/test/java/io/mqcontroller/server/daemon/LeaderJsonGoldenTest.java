@@ -58,8 +58,10 @@ class LeaderJsonGoldenTest {
                 awaitStatus(agents, NodeStatusReply::getReady);
                 sendRequests(inputs, agents);
                 // The summary of problems is refreshed periodically.
-                awaitStatus(agents, status -> status.getProblems().getWorstList().stream()
-                        .anyMatch(problem -> problem.getCode().equals("MESSAGES_LOST")));
+                awaitStatus(
+                        agents,
+                        status -> status.getProblems().getWorstList().stream()
+                                .anyMatch(problem -> problem.getCode().equals("MESSAGES_LOST")));
                 Placeholders placeholders = new Placeholders();
                 placeholders.define("$N0", "127.0.0.1:" + port);
                 placeholders.define("$HTTP", "127.0.0.1:" + httpPort);

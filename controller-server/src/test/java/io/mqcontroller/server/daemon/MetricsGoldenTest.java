@@ -45,13 +45,11 @@ class MetricsGoldenTest {
             "election_total",
             "request_latency_microseconds");
 
-    private static final String MASTER_STATUS =
-            """
+    private static final String MASTER_STATUS = """
             certificate_expiry_ms: 4000000000000
             slaves { broker_id: 2 lag_bytes: 10 lag_ms: 20 lag_messages: 1 connected: true }
             """;
-    private static final String SLAVE_STATUS =
-            """
+    private static final String SLAVE_STATUS = """
             log_comparison { state: LOG_DAMAGED differences: 1 difference_ms_ago: 1 damage: "a flipped bit" }
             truncations { truncations {
               id: "20260102-030405-from-1000" messages: 1 bytes: 100
@@ -131,13 +129,10 @@ class MetricsGoldenTest {
 
     /** Acts as an unmodified broker that claims the slave's id. */
     private static void sendConflictingHeartbeat(int port) throws IOException {
-        byte[] header =
-                """
+        byte[] header = """
                 {"code": %d, "opaque": 1, "flag": 0,
                  "extFields": {"clusterName": "C", "brokerName": "g", "brokerId": "2", "brokerAddr": "10.0.0.9:10911"}}
-                """
-                        .formatted(RequestCode.BROKER_HEARTBEAT)
-                        .getBytes(UTF_8);
+                """.formatted(RequestCode.BROKER_HEARTBEAT).getBytes(UTF_8);
         try (RawClient client = new RawClient(port)) {
             client.writeInt(Integer.BYTES + header.length);
             client.writeInt(header.length);

@@ -132,8 +132,9 @@ class ControllersTest {
     void withoutALeaderItIsUnavailableAndEachReasonIsTold() {
         FakeController lonely = start(request -> FakeController.status(StatusCode.NOT_LEADER, "no majority"));
 
-        CallException e = assertThrows(CallException.class, () -> controllers(2_000, lonely.endpoint(), NOBODY)
-                .askLeader(false, QUESTION));
+        CallException e = assertThrows(
+                CallException.class,
+                () -> controllers(2_000, lonely.endpoint(), NOBODY).askLeader(false, QUESTION));
 
         assertEquals(ExitCode.UNAVAILABLE, e.exitCode());
         assertTrue(e.getMessage().contains(lonely.endpoint() + ": no majority"), e.getMessage());
@@ -237,8 +238,9 @@ class ControllersTest {
 
     private ExitCode codeOf(StatusCode code) {
         FakeController refusing = start(request -> FakeController.status(code, "no"));
-        return assertThrows(CallException.class, () -> controllers(5_000, refusing.endpoint())
-                        .askLeader(true, QUESTION))
+        return assertThrows(
+                        CallException.class,
+                        () -> controllers(5_000, refusing.endpoint()).askLeader(true, QUESTION))
                 .exitCode();
     }
 

@@ -302,8 +302,9 @@ public final class Broker implements AutoCloseable {
         if (process != null) {
             process.close();
             // It may have the port.
-            companion().filter(ProcessHandle::destroyForcibly).ifPresent(killed -> killed.onExit()
-                    .join());
+            companion()
+                    .filter(ProcessHandle::destroyForcibly)
+                    .ifPresent(killed -> killed.onExit().join());
         }
     }
 

@@ -362,8 +362,11 @@ public final class TestCluster implements AutoCloseable {
 
     /** Waits until the group is as described. */
     public GroupView awaitGroup(String what, long withinSeconds, Predicate<GroupView> condition) {
-        return await(what, withinSeconds, this::group, view -> view.filter(condition)
-                        .isPresent())
+        return await(
+                        what,
+                        withinSeconds,
+                        this::group,
+                        view -> view.filter(condition).isPresent())
                 .orElseThrow();
     }
 

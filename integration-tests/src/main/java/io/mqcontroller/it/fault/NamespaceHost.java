@@ -14,8 +14,7 @@ import java.util.List;
  * goes when this JVM goes, even if that is killed.
  */
 final class NamespaceHost implements AutoCloseable {
-    private static final String RULES =
-            """
+    private static final String RULES = """
             table inet cut {
               set senders {
                 type ipv4_addr
@@ -96,13 +95,11 @@ final class NamespaceHost implements AutoCloseable {
     }
 
     void dropNothing() {
-        NetworkCommand.runWithInput(
-                """
+        NetworkCommand.runWithInput("""
                 flush chain inet cut lossy
                 flush set inet cut senders
                 flush set inet cut services
-                """,
-                host.command(List.of("nft", "-f", "-")));
+                """, host.command(List.of("nft", "-f", "-")));
     }
 
     /** Without a trace: the kernel takes its time with namespaces, and the next network may want the same names. */

@@ -75,12 +75,10 @@ public final class GrpcCluster implements AutoCloseable {
     /** Returns the endpoint. Proxies on one machine differ in their ports, which only {@code useEndpointPortFromRequest} preserves. */
     private String configureProxy(Path home, int remotingPort) {
         int port = Ports.free();
-        String json =
-                """
+        String json = """
                 {"rocketMQClusterName": "%s", "grpcServerPort": %d, "remotingListenPort": %d, "localServeAddr": "127.0.0.1",
                  "remotingAccessAddr": "127.0.0.1", "useEndpointPortFromRequest": true, "topicRouteServiceCacheRefreshSeconds": %d}
-                """
-                        .formatted(Broker.CLUSTER, port, remotingPort, routeRefreshSeconds);
+                """.formatted(Broker.CLUSTER, port, remotingPort, routeRefreshSeconds);
         try {
             Files.writeString(Files.createDirectories(home.resolve("conf")).resolve("rmq-proxy.json"), json);
         } catch (IOException e) {

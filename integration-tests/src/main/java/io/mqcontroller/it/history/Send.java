@@ -31,13 +31,12 @@ public record Send(long startMs, long endMs, Outcome outcome, String key, String
 
     private static Send of(String line) {
         String[] part = line.split(" ", 8);
-        Outcome outcome =
-                switch (part[3]) {
-                    case "ok" -> Outcome.ACKNOWLEDGED;
-                    case "refused" -> Outcome.REFUSED;
-                    case "unknown" -> Outcome.UNKNOWN;
-                    default -> throw new IllegalArgumentException("outcome of " + line);
-                };
+        Outcome outcome = switch (part[3]) {
+            case "ok" -> Outcome.ACKNOWLEDGED;
+            case "refused" -> Outcome.REFUSED;
+            case "unknown" -> Outcome.UNKNOWN;
+            default -> throw new IllegalArgumentException("outcome of " + line);
+        };
         return new Send(Long.parseLong(part[1]), Long.parseLong(part[2]), outcome, part[4], part[7]);
     }
 

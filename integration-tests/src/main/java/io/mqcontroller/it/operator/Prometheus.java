@@ -46,16 +46,14 @@ public final class Prometheus implements AutoCloseable {
                 .collect(Collectors.joining(", ", "[", "]"));
         Path configuration = folder.resolve("prometheus.yml");
         try {
-            Files.writeString(
-                    configuration,
-                    """
+            Files.writeString(configuration, """
                     global: {scrape_interval: 1s, evaluation_interval: 1s}
                     rule_files: [%s]
                     scrape_configs:
                       - job_name: %s
                         static_configs: [{targets: %s}]
-                    """
-                            .formatted(Json.quote(rules.toAbsolutePath().toString()), JOB, targets));
+                    """.formatted(
+                            Json.quote(rules.toAbsolutePath().toString()), JOB, targets));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

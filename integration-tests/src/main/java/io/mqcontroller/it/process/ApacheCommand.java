@@ -128,8 +128,7 @@ public final class ApacheCommand {
     }
 
     private static Path write(Path file, Path home, String prefix) {
-        String configuration =
-                """
+        String configuration = """
                 <configuration>
                   <appender name="file" class="%score.FileAppender">
                     <file>%s</file>
@@ -139,8 +138,7 @@ public final class ApacheCommand {
                   </appender>
                   <root level="INFO"><appender-ref ref="file"/></root>
                 </configuration>
-                """
-                        .formatted(prefix, log(home), prefix);
+                """.formatted(prefix, log(home), prefix);
         try {
             Files.createDirectories(file.getParent());
             return Files.writeString(file, configuration);

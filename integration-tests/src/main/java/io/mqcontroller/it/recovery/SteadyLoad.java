@@ -125,8 +125,9 @@ public final class SteadyLoad implements AutoCloseable {
      */
     public void routeTo(Broker master, long nextRefreshMs) {
         process().input("PREFER " + master.host().address());
-        require("the route names the master " + master.address(), () -> refresh(nextRefreshMs)
-                .equals(master.address()));
+        require(
+                "the route names the master " + master.address(),
+                () -> refresh(nextRefreshMs).equals(master.address()));
     }
 
     private String refresh(long nextRefreshMs) {

@@ -84,9 +84,13 @@ final class GroupCalls {
                     () -> new Roles(Optional.of(alter.master()), alter.masterEpoch(), answer.syncStateSet(), (int)
                             answer.number("newSyncStateSetEpoch")));
         }
-        return done(request, answer, Map.of(), () -> ControllerClient.groupIn(answer, request.group())
-                .<GroupAnswer>map(GroupCalls::roles)
-                .orElse(new Refused(Reason.UNKNOWN_GROUP)));
+        return done(
+                request,
+                answer,
+                Map.of(),
+                () -> ControllerClient.groupIn(answer, request.group())
+                        .<GroupAnswer>map(GroupCalls::roles)
+                        .orElse(new Refused(Reason.UNKNOWN_GROUP)));
     }
 
     /** The roles in a view. */

@@ -218,15 +218,17 @@ final class Campaign {
         for (int i = 0; i < groups.size(); i++) {
             int number = i;
             String name = plan.groups().get(number).name();
-            check(name + ": all that was acknowledged is consumed", () -> cluster.groups()
-                    .get(number)
-                    .await(
-                            "nothing is missing",
-                            90,
-                            () -> traffic.missingFrom(name).stream()
-                                    .filter(send -> !mayBeMissed(number, send))
-                                    .findFirst(),
-                            Optional::isEmpty));
+            check(
+                    name + ": all that was acknowledged is consumed",
+                    () -> cluster.groups()
+                            .get(number)
+                            .await(
+                                    "nothing is missing",
+                                    90,
+                                    () -> traffic.missingFrom(name).stream()
+                                            .filter(send -> !mayBeMissed(number, send))
+                                            .findFirst(),
+                                    Optional::isEmpty));
         }
 
         long stepBackMs = traffic.longestStepBackMs(plan.names(GroupPlan::allHaveAgents));

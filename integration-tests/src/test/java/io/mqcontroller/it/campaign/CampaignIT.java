@@ -90,8 +90,10 @@ class CampaignIT {
 
     /** The same with as few incidents as were found to be enough. */
     private static Outcome smallest(Outcome broken) {
-        return DeltaDebugging.reduce(broken, outcome -> outcome.plan().incidents(), kept -> Optional.of(
-                        run(broken.plan().withOnly(kept)))
-                .filter(outcome -> !outcome.violations().isEmpty()));
+        return DeltaDebugging.reduce(
+                broken,
+                outcome -> outcome.plan().incidents(),
+                kept -> Optional.of(run(broken.plan().withOnly(kept)))
+                        .filter(outcome -> !outcome.violations().isEmpty()));
     }
 }

@@ -82,12 +82,11 @@ record DeliveryTimes(List<Send> sends, List<Delivery> deliveries) {
     /** The latest time that RocketMQ's own timers allow. */
     private static long dueMs(Send send, Receipt receipt) {
         MessageKind kind = MessageKind.of(send.key());
-        long waitMs =
-                switch (kind) {
-                    case TRANSACTION, CHECKED -> CHECK_INTERVAL_MS;
-                    case RETRIED -> RETRY_MS;
-                    default -> kind.delayMs();
-                };
+        long waitMs = switch (kind) {
+            case TRANSACTION, CHECKED -> CHECK_INTERVAL_MS;
+            case RETRIED -> RETRY_MS;
+            default -> kind.delayMs();
+        };
         return send.endMs() + waitMs + (receipt.consumer() == ConsumerKind.POP ? INVISIBLE_MS : 0);
     }
 

@@ -33,8 +33,9 @@ enum PartialFault {
         site.brokers().forEach(broker -> site.disks().fillTo(broker.store(), 96));
         site.awaitProblem("STORE_REJECTS_WRITES");
         // The summary of all groups can be a second older than the group's own report.
-        Awaitility.await().atMost(Duration.ofSeconds(10)).untilAsserted(() -> site.cluster()
-                .mqctl(1, "health"));
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(10))
+                .untilAsserted(() -> site.cluster().mqctl(1, "health"));
         sleep(Duration.ofSeconds(5 + random.nextInt(5)));
         site.brokers().forEach(broker -> site.disks().makeRoom(broker.store()));
     }),

@@ -36,8 +36,11 @@ final class PlainPair {
             broker.use(BrokerKind.UNMODIFIED);
             broker.start();
         });
-        group.await("both have started", 60, () -> Stream.of(master, slave)
-                .allMatch(broker -> broker.process().tail(50).contains("boot success")));
+        group.await(
+                "both have started",
+                60,
+                () -> Stream.of(master, slave)
+                        .allMatch(broker -> broker.process().tail(50).contains("boot success")));
         String topic = TOPIC + "-" + group.groupName();
         String nameServer = group.nameServer().address();
         ClientProcess.createTopic(group.folder(), nameServer, topic, 4, List.of(master.address()));

@@ -31,9 +31,7 @@ class MarkdownLinksTest {
 
     @Test
     void aMissingFileAndAMissingHeadingAreFound() throws IOException {
-        Files.writeString(
-                folder.resolve("a.md"),
-                """
+        Files.writeString(folder.resolve("a.md"), """
                 # One, two
 
                 [itself](#one-two) [b](b.md#a-key) [outside](https://rocketmq.apache.org) `[code](none.md)`

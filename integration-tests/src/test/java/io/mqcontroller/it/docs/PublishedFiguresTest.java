@@ -45,22 +45,27 @@ class PublishedFiguresTest {
     @ParameterizedTest
     @ValueSource(strings = {"README.md", "README.zh-CN.md"})
     void aReadmeHasTheMedianPauses(String page) throws IOException {
-        check(page, EVENTS.stream().map(event -> Stream.concat(
-                        ofEvent(ours, event, "median pause", "failed sends"),
-                        ofRocketMq(event, "median pause", "failed sends"))
-                .toList()));
+        check(
+                page,
+                EVENTS.stream()
+                        .map(event -> Stream.concat(
+                                        ofEvent(ours, event, "median pause", "failed sends"),
+                                        ofRocketMq(event, "median pause", "failed sends"))
+                                .toList()));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"docs/performance.md", "docs/zh-CN/performance.md"})
     void thePerformancePageHasThePausesAndTheCosts(String page) throws IOException {
-        Stream<List<String>> pauses = EVENTS.stream().map(event -> Stream.concat(
-                        ofEvent(ours, event, "median pause", "worst pause", "worst delay", "failed sends"),
-                        ofRocketMq(event, "median pause", "worst delay", "failed sends"))
-                .toList());
-        Stream<List<String>> costs = STEPS.stream().map(row -> Stream.of("messages/s", "p50 ms", "CPU µs/message")
-                .map(metric -> ofRow(steps, row, metric, "agent"))
-                .toList());
+        Stream<List<String>> pauses = EVENTS.stream()
+                .map(event -> Stream.concat(
+                                ofEvent(ours, event, "median pause", "worst pause", "worst delay", "failed sends"),
+                                ofRocketMq(event, "median pause", "worst delay", "failed sends"))
+                        .toList());
+        Stream<List<String>> costs = STEPS.stream()
+                .map(row -> Stream.of("messages/s", "p50 ms", "CPU µs/message")
+                        .map(metric -> ofRow(steps, row, metric, "agent"))
+                        .toList());
         Stream<List<String>> ratios = Stream.of(
                 List.of(ratio("secured", "messages/s"), ratio("secured", "CPU µs/message"), ratio("secured", "p99 ms")),
                 List.of(NOT_MEASURED, ratio("secured-300", CORE_SHARE), ratio("secured-300", "p99 ms")),
@@ -95,11 +100,14 @@ class PublishedFiguresTest {
     }
 
     private static Stream<String> ofEvent(List<Map<String, String>> result, String event, String... columns) {
-        return Stream.of(columns).map(column -> find(result, Map.of("event", event), column)
-                .map(cell -> cell.contains(".")
-                        ? new BigDecimal(cell).setScale(1, RoundingMode.HALF_UP).toString()
-                        : cell)
-                .orElseThrow(() -> new AssertionError("the results have no " + column + " of " + event)));
+        return Stream.of(columns)
+                .map(column -> find(result, Map.of("event", event), column)
+                        .map(cell -> cell.contains(".")
+                                ? new BigDecimal(cell)
+                                        .setScale(1, RoundingMode.HALF_UP)
+                                        .toString()
+                                : cell)
+                        .orElseThrow(() -> new AssertionError("the results have no " + column + " of " + event)));
     }
 
     private String ratio(String row, String metric) {

@@ -148,9 +148,11 @@ class ExamplesIT {
         TestCluster servers = cluster.servers();
         watch("switchover", servers, examples, () -> cluster.mqctl("group", "switchover", servers.groupName()));
         servers.heal();
-        watch("master killed", servers, examples, () -> servers.master()
-                .process()
-                .kill());
+        watch(
+                "master killed",
+                servers,
+                examples,
+                () -> servers.master().process().kill());
         servers.heal();
         Host machine = servers.master().host();
         boolean leads = servers.controllers().awaitLeader().host().equals(machine);

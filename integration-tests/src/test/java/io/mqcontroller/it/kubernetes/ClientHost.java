@@ -14,8 +14,7 @@ record ClientHost(Shell shell, String name, String java) {
 
     /** The Pod is in another namespace than the release, and sees the checkout. */
     static ClientHost inPod(Shell shell) {
-        shell.run(
-                """
+        shell.run("""
                 image=$(kubectl get pod mq-namesrv-0 -o 'jsonpath={.spec.containers[0].image}')
                 kubectl --namespace default apply -f - << YAML
                 apiVersion: v1

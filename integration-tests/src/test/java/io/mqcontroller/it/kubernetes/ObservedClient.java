@@ -29,9 +29,10 @@ record ObservedClient(String name, ManagedProcess process, List<String> consumer
     /** The longest time without an acknowledged send, and without a message for each consumer. */
     String pausesSince(long sinceMs) {
         Map<String, Long> pausesMs = new TreeMap<>();
-        timesByRole().forEach((role, times) -> IntStream.range(1, times.size())
-                .filter(i -> times.get(i) >= sinceMs)
-                .forEach(i -> pausesMs.merge(role, times.get(i) - times.get(i - 1), Math::max)));
+        timesByRole()
+                .forEach((role, times) -> IntStream.range(1, times.size())
+                        .filter(i -> times.get(i) >= sinceMs)
+                        .forEach(i -> pausesMs.merge(role, times.get(i) - times.get(i - 1), Math::max)));
         return name + " paused " + pausesMs + " ms";
     }
 

@@ -37,15 +37,13 @@ class SecuredOnKubernetes extends ClusterScenarios {
     void install() {
         shell.run(certificateStep(0));
         shell.run(certificateStep(1));
-        shell.run(
-                """
+        shell.run("""
                 kubectl create secret generic rocketmq-credentials \\
                     --from-literal=innerClientAuthenticationCredentials='{"accessKey": "inner", "secretKey": "%1$s"}' \\
                     --from-literal=initAuthenticationUser='{"username": "admin", "password": "admin-%1$s"}'
                 kubectl apply -f "$ROOT/integration-tests/src/test/kubernetes/monitoring-kinds.yaml"
                 kubectl wait --for=condition=Established crd --all
-                """
-                        .formatted(SECRET));
+                """.formatted(SECRET));
         release.install("--values \"$ROOT/conf/helm/rocketmq/values-recommended.yaml\""
                 + " --set global.rocketmq.secured=true,monitoring.enabled=true,proxy.enabled=true"
                 + " --set nameServer.service.type=NodePort,nameServer.service.nodePort=30876"

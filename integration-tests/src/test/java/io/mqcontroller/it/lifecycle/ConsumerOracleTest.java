@@ -146,8 +146,7 @@ class ConsumerOracleTest {
 
     @Test
     void theStatusNamesTheMasterAndTheElectableSlaves() {
-        GroupStatus status = GroupStatus.parse(
-                """
+        GroupStatus status = GroupStatus.parse("""
                 {"group": {"state": "degraded", "master": 2, "replicas": [
                   {"id": 1, "address": "a:1", "notElectable": null},
                   {"id": 2, "address": "a:2", "notElectable": null},

@@ -64,10 +64,13 @@ public final class DirectLoad implements AutoCloseable {
 
     /** Waits until this broker has acknowledged a message since then. */
     public void awaitAcknowledgedBy(Broker broker, long sinceMs) {
-        cluster.await(broker.address() + " acknowledges", 60, () -> sends().stream()
-                .anyMatch(send -> send.isAcknowledged()
-                        && send.startMs() > sinceMs
-                        && send.detail().startsWith(broker.address() + " ")));
+        cluster.await(
+                broker.address() + " acknowledges",
+                60,
+                () -> sends().stream()
+                        .anyMatch(send -> send.isAcknowledged()
+                                && send.startMs() > sinceMs
+                                && send.detail().startsWith(broker.address() + " ")));
     }
 
     /** Ends the client; all sends. */

@@ -130,8 +130,9 @@ public final class Workload implements AutoCloseable {
     public void finishAndCheckWhenReadable() {
         producer.finish();
         cluster.await(
-                "all that was acknowledged can be read", 60, () -> NothingAcknowledgedIsLost.violations(sends(), read())
-                        .isEmpty());
+                "all that was acknowledged can be read",
+                60,
+                () -> NothingAcknowledgedIsLost.violations(sends(), read()).isEmpty());
     }
 
     /** As {@link #finishAndCheck} when several groups have the topic: offsets and queues are each group's own. */

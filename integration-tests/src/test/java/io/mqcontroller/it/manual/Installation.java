@@ -20,8 +20,7 @@ public final class Installation {
     private static final String THREE_SUCCESSES = "(?s)(success.*){3}";
 
     /** Small files and short timers make the test quick. Long failure timeouts let it share a machine. */
-    static final String BROKER_KEYS =
-            """
+    static final String BROKER_KEYS = """
             mappedFileSizeCommitLog=16777216
             diskMaxUsedSpaceRatio=95
             registerNameServerPeriod=10000

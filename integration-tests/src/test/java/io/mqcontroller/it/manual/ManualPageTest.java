@@ -8,8 +8,7 @@ import org.junit.jupiter.api.Test;
 class ManualPageTest {
     @Test
     void commandsAreToldFromKeysOutputsAndMentions() {
-        ManualPage page = new ManualPage(
-                """
+        ManualPage page = new ManualPage("""
                 # Prose
                 `mqctl` reads `key = value`, prints `to do`, and has [`mqctl roll`](mqctl.md).
                 ## An application's `user`

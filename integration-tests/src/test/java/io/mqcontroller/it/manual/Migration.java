@@ -82,16 +82,13 @@ final class Migration {
     }
 
     private void startRocketMqsController(String machine) {
-        site.run(
-                machine,
-                """
+        site.run(machine, """
                 cd /etc/mqcontroller
                 { grep ^controllerDLeger controller.conf; echo controllerStorePath=/var/lib/rocketmq-controller; } > rocketmq-controller.conf
                 sed s/ID/%s/ /opt/rocketmq/rocketmq-controller.service > /etc/systemd/system/rocketmq-controller.service
                 systemctl daemon-reload
                 systemctl start rocketmq-controller
-                """
-                        .formatted(Installation.controllerId(machine)));
+                """.formatted(Installation.controllerId(machine)));
     }
 
     void fromRocketMqsControllers(List<String> slaves) {

@@ -148,14 +148,11 @@ final class Playbook {
     /** Presses Ctrl-C as soon as a shell command succeeds. The run's output is in run.log. */
     void interruptWhen(String condition) {
         writeVariables();
-        site.run(
-                WORKSTATION,
-                """
+        site.run(WORKSTATION, """
                 set -m; : > run.log; PYTHONUNBUFFERED=1 nice env --default-signal=INT %s > run.log 2>&1 &
                 until %s; do kill -0 $! || { cat run.log; exit 1; }; sleep 0.5; done
                 kill -INT -- -$!; ! wait $!
-                """
-                        .formatted(command, condition));
+                """.formatted(command, condition));
     }
 
     private void writeVariables() {

@@ -126,13 +126,10 @@ class PlaybookIT {
         site.run(
                 CONTROLLERS.get(2),
                 "systemctl disable --now mqcontroller mqcontroller-backup.timer; rm -r /data/controller");
-        site.run(
-                WORKSTATION,
-                """
+        site.run(WORKSTATION, """
                 sed -i 's/10.0.0.3: {mqcontroller_id: n2}/%1$s: {mqcontroller_id: n3, mqcontroller_replaces: n2, mqcontroller_zone: c}/' inventory.yml
                 echo '    %1$s: {mqcontroller_group: broker-b}' >> inventory.yml
-                """
-                        .formatted(SPARE));
+                """.formatted(SPARE));
         String output = playbook.run();
         site.run(WORKSTATION, "mqctl group expect broker-b --replicas 1");
 

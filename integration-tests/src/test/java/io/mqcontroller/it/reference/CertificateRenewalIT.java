@@ -77,9 +77,11 @@ class CertificateRenewalIT {
             application.awaitFlow();
             master.process().kill();
             application.awaitFlow();
-            servers.await("the companion has reached the controller", 30, () -> Files.readString(
-                            master.home().resolve("logs/rocketmqlogs/companion.log"))
-                    .contains("master is "));
+            servers.await(
+                    "the companion has reached the controller",
+                    30,
+                    () -> Files.readString(master.home().resolve("logs/rocketmqlogs/companion.log"))
+                            .contains("master is "));
 
             assertEquals(List.of(), application.finish().violations(Check.LOST, Check.REORDERED, Check.PHANTOM));
         }
@@ -118,8 +120,10 @@ class CertificateRenewalIT {
 
     private static void awaitServed(TestCluster servers, String address, String directory) {
         String expected = shell(servers, "openssl x509 -in " + directory + "/cert.pem");
-        servers.await(address + " serves the new certificate", 30, () -> served(servers, address)
-                .contains(expected));
+        servers.await(
+                address + " serves the new certificate",
+                30,
+                () -> served(servers, address).contains(expected));
     }
 
     private static String served(TestCluster servers, String address) {

@@ -54,8 +54,10 @@ class GroupCommandsIT {
                 .brokerKey("timerFlushIntervalMs", "15000"));
         old.brokers().forEach(Broker::start);
         admin = cluster.mqadmin();
-        old.await("the old group is registered", 60, () -> admin.run("clusterList")
-                .contains(old.brokers().get(0).address()));
+        old.await(
+                "the old group is registered",
+                60,
+                () -> admin.run("clusterList").contains(old.brokers().get(0).address()));
         onOld("updateTopic -t orders -r 2 -w 2 -a +reserve.time=99");
         onOld("updateTopic -t ledger -r 1 -w 1 -a +message.type=FIFO");
         onOld("updateTopic -t archive -r 1 -w 1 -p 4");
@@ -104,8 +106,10 @@ class GroupCommandsIT {
                 .contains("disableConsumeIfConsumerReadSlowly"));
 
         assertHas(mqadmin(change + false), "success");
-        old.await("the replicas agree again", 30, () -> !cluster.mqctl("group", "describe", "new")
-                .contains("disableConsumeIfConsumerReadSlowly"));
+        old.await(
+                "the replicas agree again",
+                30,
+                () -> !cluster.mqctl("group", "describe", "new").contains("disableConsumeIfConsumerReadSlowly"));
     }
 
     @Test

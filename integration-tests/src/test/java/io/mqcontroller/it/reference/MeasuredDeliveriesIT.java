@@ -75,8 +75,14 @@ class MeasuredDeliveriesIT {
 
     private static void awaitReport(ReferenceCluster cluster, String... patterns) {
         List<String> all = List.of(patterns);
-        cluster.servers().await("the report matches " + all, 60, () -> describe(cluster), report -> all.stream()
-                .allMatch(pattern -> Pattern.compile(pattern).matcher(report).find()));
+        cluster.servers()
+                .await(
+                        "the report matches " + all,
+                        60,
+                        () -> describe(cluster),
+                        report -> all.stream()
+                                .allMatch(pattern ->
+                                        Pattern.compile(pattern).matcher(report).find()));
     }
 
     private static String describe(ReferenceCluster cluster) {

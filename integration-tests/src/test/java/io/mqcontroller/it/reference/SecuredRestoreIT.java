@@ -35,9 +35,10 @@ class SecuredRestoreIT {
                     "--from-store",
                     controllers.writeConfiguration(survivor).toString());
             controllers.start(survivor);
-            servers.await("the survivor has opened its old store", 60, () -> survivor.process()
-                    .tail(100)
-                    .contains("event=started"));
+            servers.await(
+                    "the survivor has opened its old store",
+                    60,
+                    () -> survivor.process().tail(100).contains("event=started"));
             controllers.configure("controllerClusterToken", "restored");
             for (ControllerNode lost : controllers.nodes().subList(1, 3)) {
                 lost.wipe();
@@ -49,9 +50,10 @@ class SecuredRestoreIT {
                         controllers.writeConfiguration(lost).toString());
                 controllers.start(lost);
             }
-            servers.await("the survivor is rejected", 60, () -> survivor.process()
-                    .tail(100)
-                    .contains("of cluster it/restored"));
+            servers.await(
+                    "the survivor is rejected",
+                    60,
+                    () -> survivor.process().tail(100).contains("of cluster it/restored"));
 
             survivor.close();
             survivor.wipe();

@@ -22,8 +22,7 @@ class BudgetRulesTest {
             testClass("MixedIT", TEST + "    @Tag(\"extended\")\n\n" + TEST)));
 
     /** Each section uses all of its budget. */
-    private static final String FULL =
-            """
+    private static final String FULL = """
             # A comment.
 
             [verify]

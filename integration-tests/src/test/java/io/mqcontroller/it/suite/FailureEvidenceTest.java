@@ -69,8 +69,7 @@ class FailureEvidenceTest {
         }
 
         private static void run(Path directory, int exitCode) {
-            String script =
-                    """
+            String script = """
                     echo '2026-01-01T00:00:00Z INFO event=master_changed'
                     echo "exits with $0"
                     echo '00:00:00.000 INFO  main - routine'

@@ -37,8 +37,7 @@ public record ClientSettings(Map<String, String> changed) {
     private static final String ACL_2 = "2.0";
 
     /** Agents report only other values, so a default here must never change. */
-    private static final SortedMap<String, String> DEFAULTS = parse(
-            """
+    private static final SortedMap<String, String> DEFAULTS = parse("""
             acl=none
             allowRecallWhenBrokerNotWriteable=true
             appendTopicForTimerDeleteKey=false

@@ -113,8 +113,10 @@ public record ValueType<T>(String range, Function<String, T> parser) {
 
     /** Words, separated by commas. */
     public static ValueType<List<String>> words() {
-        return new ValueType<>("words, separated by commas", text -> Arrays.stream(text.split("[,;\\s]+"))
-                .filter(word -> !word.isEmpty())
-                .toList());
+        return new ValueType<>(
+                "words, separated by commas",
+                text -> Arrays.stream(text.split("[,;\\s]+"))
+                        .filter(word -> !word.isEmpty())
+                        .toList());
     }
 }

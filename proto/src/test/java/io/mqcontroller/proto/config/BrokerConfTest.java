@@ -37,8 +37,7 @@ class BrokerConfTest {
 
     @Test
     void whatRocketMqWroteAsItsDefaultsIsNobodysChoice() throws IOException {
-        BrokerConf conf = read(
-                """
+        BrokerConf conf = read("""
                 controllerHeartBeatTimeoutMills=10000
                 brokerHeartbeatInterval=1000
                 haSendHeartbeatInterval=5000

@@ -134,8 +134,9 @@ class FrameDecoderTest {
         PeerFrame tooLong = PeerFrame.newBuilder()
                 .setApplication(ByteString.copyFrom(new byte[FrameDecoder.MAX_PAYLOAD_BYTES]))
                 .build();
-        assertThrows(IllegalArgumentException.class, () -> FrameWriter.frame(ByteBufAllocator.DEFAULT, tooLong)
-                .release());
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> FrameWriter.frame(ByteBufAllocator.DEFAULT, tooLong).release());
     }
 
     /** The bytes of version 1 never change: members of different releases talk to each other. */

@@ -62,19 +62,20 @@ class ProtobufGoldenTest {
         String name = message.getFullName();
         facts.add(name + " is a message");
         message.getFields().forEach(field -> facts.add(name + " " + field.getNumber() + " = " + describe(field)));
-        message.toProto().getReservedRangeList().forEach(range -> IntStream.range(range.getStart(), range.getEnd())
-                .forEach(number -> facts.add(name + " " + number + " is reserved")));
+        message.toProto()
+                .getReservedRangeList()
+                .forEach(range -> IntStream.range(range.getStart(), range.getEnd())
+                        .forEach(number -> facts.add(name + " " + number + " is reserved")));
         message.getNestedTypes().forEach(this::addMessage);
         message.getEnumTypes().forEach(this::addEnum);
     }
 
     private static String describe(FieldDescriptor field) {
-        String type =
-                switch (field.getType()) {
-                    case MESSAGE -> field.getMessageType().getFullName();
-                    case ENUM -> field.getEnumType().getFullName();
-                    default -> field.getType().name().toLowerCase(Locale.ROOT);
-                };
+        String type = switch (field.getType()) {
+            case MESSAGE -> field.getMessageType().getFullName();
+            case ENUM -> field.getEnumType().getFullName();
+            default -> field.getType().name().toLowerCase(Locale.ROOT);
+        };
         String cardinality = field.isRepeated() ? "repeated " : field.toProto().getProto3Optional() ? "optional " : "";
         OneofDescriptor oneof = field.getRealContainingOneof();
         return cardinality + type + " " + field.getName() + (oneof == null ? "" : " in oneof " + oneof.getName());
@@ -83,7 +84,9 @@ class ProtobufGoldenTest {
     private void addEnum(EnumDescriptor type) {
         String name = type.getFullName();
         type.getValues().forEach(value -> facts.add(name + " " + value.getNumber() + " = " + value.getName()));
-        type.toProto().getReservedRangeList().forEach(range -> IntStream.rangeClosed(range.getStart(), range.getEnd())
-                .forEach(number -> facts.add(name + " " + number + " is reserved")));
+        type.toProto()
+                .getReservedRangeList()
+                .forEach(range -> IntStream.rangeClosed(range.getStart(), range.getEnd())
+                        .forEach(number -> facts.add(name + " " + number + " is reserved")));
     }
 }

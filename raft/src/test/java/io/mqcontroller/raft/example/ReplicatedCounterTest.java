@@ -59,8 +59,9 @@ class ReplicatedCounterTest {
 
     /** Asks one member after the other until the one that leads has done it. */
     private void add(long amount) {
-        await().atMost(PATIENCE).until(() -> members.stream()
-                .anyMatch(member -> member.add(amount).join() instanceof ProposalResult.Done));
+        await().atMost(PATIENCE)
+                .until(() ->
+                        members.stream().anyMatch(member -> member.add(amount).join() instanceof ProposalResult.Done));
     }
 
     /** It can be more: what has an unknown outcome is added again. */

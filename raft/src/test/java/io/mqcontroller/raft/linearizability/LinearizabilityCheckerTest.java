@@ -105,12 +105,11 @@ class LinearizabilityCheckerTest {
         for (int i = 0; i < size; i++) {
             long called = random.nextInt(12);
             long returned = called + random.nextInt(6);
-            Command command =
-                    switch (random.nextInt(3)) {
-                        case 0 -> new Read("k");
-                        case 1 -> new Write("k", random.nextInt(3));
-                        default -> new CompareAndSet("k", random.nextInt(3), random.nextInt(3));
-                    };
+            Command command = switch (random.nextInt(3)) {
+                case 0 -> new Read("k");
+                case 1 -> new Write("k", random.nextInt(3));
+                default -> new CompareAndSet("k", random.nextInt(3), random.nextInt(3));
+            };
             Optional<Long> output = random.nextInt(5) == 0
                     ? Optional.empty()
                     : Optional.of(

@@ -272,8 +272,9 @@ class RocksLogStoreDamageTest {
         assertThrows(IOException.class, () -> snapshot.readAllBytes());
         snapshot.close();
         assertThrows(IOException.class, () -> store.write(List.of(hardState(3, 2, "n0", 0))));
-        assertThrows(IOException.class, () -> store.beginSnapshot(new LogPosition(1, 1), 0, Bytes.EMPTY)
-                .commit());
+        assertThrows(
+                IOException.class,
+                () -> store.beginSnapshot(new LogPosition(1, 1), 0, Bytes.EMPTY).commit());
     }
 
     /** Each batch that was reported is whole, and so is any that was not: kill -9 between any two instructions. */

@@ -81,9 +81,11 @@ class MembershipTest {
         /** All that was acknowledged is everywhere. */
         long finish() {
             close();
-            cluster.awaitThat("all that was acknowledged is everywhere", () -> cluster.members().stream()
-                    .filter(member -> member.node.memberState() == MemberState.VOTER)
-                    .allMatch(member -> member.machine.counts().getOrDefault("load", 0) >= done.get()));
+            cluster.awaitThat(
+                    "all that was acknowledged is everywhere",
+                    () -> cluster.members().stream()
+                            .filter(member -> member.node.memberState() == MemberState.VOTER)
+                            .allMatch(member -> member.machine.counts().getOrDefault("load", 0) >= done.get()));
             return done.get();
         }
 

@@ -66,8 +66,9 @@ public final class LargeSnapshotProgram {
         for (int i = 0; i < SNAPSHOT_EVERY_ENTRIES; i++) {
             propose();
         }
-        await().atMost(PATIENCE).until(() -> members.values().stream()
-                .allMatch(member -> member.node.status().snapshot().index() > 0));
+        await().atMost(PATIENCE)
+                .until(() -> members.values().stream()
+                        .allMatch(member -> member.node.status().snapshot().index() > 0));
         start(away);
         await().atMost(PATIENCE).until(() -> receivedBytes.get() > 0);
         int done = 0;

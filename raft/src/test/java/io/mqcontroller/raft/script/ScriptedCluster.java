@@ -126,14 +126,13 @@ final class ScriptedCluster {
 
     private void changeMembers(ScriptedMember member, String command, List<String> arguments) {
         NodeId who = new NodeId(arguments.get(1));
-        MembershipChange change =
-                switch (command) {
-                    case "add" -> new MembershipChange.AddLearner(new ConfiguredMember(who, "", INCARNATION));
-                    case "promote" -> new MembershipChange.Promote(who);
-                    case "remove" -> new MembershipChange.Remove(who);
-                    case "replace" -> new MembershipChange.Replace(who, new NodeId(arguments.get(2)));
-                    default -> throw new IllegalArgumentException("nobody knows how to " + command);
-                };
+        MembershipChange change = switch (command) {
+            case "add" -> new MembershipChange.AddLearner(new ConfiguredMember(who, "", INCARNATION));
+            case "promote" -> new MembershipChange.Promote(who);
+            case "remove" -> new MembershipChange.Remove(who);
+            case "replace" -> new MembershipChange.Replace(who, new NodeId(arguments.get(2)));
+            default -> throw new IllegalArgumentException("nobody knows how to " + command);
+        };
         member.step(new Event.ChangeMembership(++lastChange, change));
     }
 

@@ -270,8 +270,9 @@ final class FaultInjector {
         SimNode node = maybeLeader(chance);
         int factor = 1 + chance.below(50);
         node.disk().setSlowness(factor);
-        unlessOver(1_000 * chance.between(1, 1 + plan.maxPartitionMs()), () -> node.disk()
-                .setSlowness(1));
+        unlessOver(
+                1_000 * chance.between(1, 1 + plan.maxPartitionMs()),
+                () -> node.disk().setSlowness(1));
         return node.id() + " has a disk that is " + factor + " times as slow";
     }
 

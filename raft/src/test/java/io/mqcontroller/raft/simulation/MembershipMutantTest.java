@@ -29,9 +29,11 @@ class MembershipMutantTest {
     @ParameterizedTest
     @EnumSource(LostDiskMutant.class)
     void isFound(LostDiskMutant mutant) {
-        assertFound(mutant, mutant::create, mutant.without(), simulation -> simulation
-                .lostDisks()
-                .takePlace());
+        assertFound(
+                mutant,
+                mutant::create,
+                mutant.without(),
+                simulation -> simulation.lostDisks().takePlace());
     }
 
     @ParameterizedTest

@@ -373,8 +373,9 @@ public final class SlaveLedger {
         waiters.remove(waiter.ticket);
         byDeadline.remove(waiter);
         administrative.remove(waiter.ticket);
-        waiter.change.revisions().forEach((table, revision) -> progressOf(waiter.term, table)
-                .abandon(revision, waiter.ticket));
+        waiter.change
+                .revisions()
+                .forEach((table, revision) -> progressOf(waiter.term, table).abandon(revision, waiter.ticket));
         return new Settled(waiter.ticket, outcome);
     }
 

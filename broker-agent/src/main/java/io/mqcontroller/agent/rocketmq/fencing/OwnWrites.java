@@ -208,7 +208,11 @@ public final class OwnWrites implements PutMessageHook {
     }
 
     /** Holds what the hooks and the encoder may change in a message that is then rejected. */
-    private record Original(String topic, int queue, Map<String, String> properties, @Nullable String encoded) {
+    private record Original(
+            String topic,
+            int queue,
+            Map<String, String> properties,
+            @Nullable String encoded) {
         Original(MessageExtBrokerInner message) {
             this(
                     message.getTopic(),

@@ -80,9 +80,10 @@ final class ClientProcesses {
         Stream<String> subscriptions = heartbeat.getConsumerDataSet().stream()
                 .flatMap(consumer -> Stream.concat(
                         Stream.of(consumer.getGroupName()),
-                        Stream.ofNullable(consumer.getSubscriptionDataSet()).flatMap(all -> all.stream()
-                                .map(each -> consumer.getGroupName() + " " + each.getTopic() + " "
-                                        + each.getSubVersion()))));
+                        Stream.ofNullable(consumer.getSubscriptionDataSet())
+                                .flatMap(all -> all.stream()
+                                        .map(each -> consumer.getGroupName() + " " + each.getTopic() + " "
+                                                + each.getSubVersion()))));
         // Sorted, because the Go client lists them in another order each time.
         String content = subscriptions.map(String::valueOf).sorted().collect(Collectors.joining("\n"));
         of(channel).onSession(markOf(channel, "session", heartbeat.getClientID(), content), !content.isEmpty());
@@ -244,8 +245,11 @@ final class ClientProcesses {
         }
 
         private void hold(long mark) {
-            holders.merge(mark, List.of(this), (others, own) -> Stream.concat(others.stream(), own.stream())
-                    .toList());
+            holders.merge(
+                    mark,
+                    List.of(this),
+                    (others, own) ->
+                            Stream.concat(others.stream(), own.stream()).toList());
         }
 
         private void release(long mark) {

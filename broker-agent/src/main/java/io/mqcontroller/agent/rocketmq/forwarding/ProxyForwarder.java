@@ -136,13 +136,14 @@ public final class ProxyForwarder implements Forwarder {
             Consumer<UpstreamConnection> action) {
         try {
             InetSocketAddress address = HostLookup.resolve(broker).get(0);
-            client.eventLoop().execute(() -> Optional.of(client)
-                    .filter(present -> oneWay || client.isActive())
-                    .flatMap(present -> upstreamOf(client, address))
-                    .ifPresentOrElse(
-                            action,
-                            () -> result.completeExceptionally(
-                                    new NotSentException("the client has gone, or has no IP address"))));
+            client.eventLoop()
+                    .execute(() -> Optional.of(client)
+                            .filter(present -> oneWay || client.isActive())
+                            .flatMap(present -> upstreamOf(client, address))
+                            .ifPresentOrElse(
+                                    action,
+                                    () -> result.completeExceptionally(
+                                            new NotSentException("the client has gone, or has no IP address"))));
         } catch (IOException | RejectedExecutionException e) {
             result.completeExceptionally(new NotSentException("cannot connect to " + broker + ": " + e.getMessage()));
         }

@@ -253,9 +253,11 @@ public final class RequestAdmission {
     }
 
     private void rememberForRetry(Call call, boolean mayBeStored) {
-        call.attempts().forRetry(mayBeStored).ifPresent(attempt -> call.arrival()
-                .messageId()
-                .ifPresent(message -> failedAttempts.add(message, attempt, nowMs.getAsLong())));
+        call.attempts()
+                .forRetry(mayBeStored)
+                .ifPresent(attempt -> call.arrival()
+                        .messageId()
+                        .ifPresent(message -> failedAttempts.add(message, attempt, nowMs.getAsLong())));
     }
 
     /** A client's retry usually chooses another queue than the attempt that it has joined. */

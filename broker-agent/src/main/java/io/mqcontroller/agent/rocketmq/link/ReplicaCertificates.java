@@ -49,7 +49,8 @@ public final class ReplicaCertificates {
     private final List<String> clusters;
 
     /** Names the PEM files. */
-    public record Files(Path certificate, Path key, @Nullable String keyPassword, Path authorities) {}
+    public record Files(
+            Path certificate, Path key, @Nullable String keyPassword, Path authorities) {}
 
     public ReplicaCertificates(Files files, GroupIdentity group, SslProvider provider) throws IOException {
         this.group = group;

@@ -97,9 +97,10 @@ public final class Backlog {
 
     private Map<String, List<Map<Integer, Long>>> groupsByTopic() {
         Map<String, List<Map<Integer, Long>>> groups = new HashMap<>();
-        progress.consumers().forEach((key, offsets) -> groups.computeIfAbsent(
-                        key.substring(0, Math.max(0, key.indexOf('@'))), topic -> new ArrayList<>(1))
-                .add(offsets));
+        progress.consumers()
+                .forEach((key, offsets) -> groups.computeIfAbsent(
+                                key.substring(0, Math.max(0, key.indexOf('@'))), topic -> new ArrayList<>(1))
+                        .add(offsets));
         return groups;
     }
 

@@ -47,8 +47,8 @@ public final class LogResidue {
     public void erase() throws IOException {
         MappedFile last = lastFile();
         if (last != null) {
-            LogEraser.eraseBehind(
-                    last, (int) Math.max(0, Math.min(MAX_GAP_BYTES, gapsUntil - store.getMaxPhyOffset())));
+            LogEraser.eraseBehind(last, (int)
+                    Math.max(0, Math.min(MAX_GAP_BYTES, gapsUntil - store.getMaxPhyOffset())));
         }
         gapsUntil = 0;
     }

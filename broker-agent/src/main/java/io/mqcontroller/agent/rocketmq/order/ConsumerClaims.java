@@ -193,9 +193,11 @@ public final class ConsumerClaims implements ReplicatedState {
                         ? Optional.of(new Change(fifo, body -> fifo.touchOpen(topic, group)))
                         : Optional.empty();
             case ORDERED_POP ->
-                liteFifo.map(table -> new Change(table, body -> liteQueuesIn(body)
-                        .map(queue -> table.touch(queue, group, 0))
-                        .toList()));
+                liteFifo.map(table -> new Change(
+                        table,
+                        body -> liteQueuesIn(body)
+                                .map(queue -> table.touch(queue, group, 0))
+                                .toList()));
             case ACK ->
                 request.getCode() == RequestCode.BATCH_ACK_MESSAGE ? ofBatchAck(request) : ofAck(request, topic, group);
             case CLAIM ->
@@ -229,9 +231,11 @@ public final class ConsumerClaims implements ReplicatedState {
                 .toList();
         return ordered.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Change(fifo, body -> ordered.stream()
-                        .map(ack -> fifo.touch(ack.getTopic(), ack.getConsumerGroup(), ack.getQueueId()))
-                        .toList()));
+                : Optional.of(new Change(
+                        fifo,
+                        body -> ordered.stream()
+                                .map(ack -> fifo.touch(ack.getTopic(), ack.getConsumerGroup(), ack.getQueueId()))
+                                .toList()));
     }
 
     private static List<String> lockKeys(String group, Set<MessageQueue> queues) {

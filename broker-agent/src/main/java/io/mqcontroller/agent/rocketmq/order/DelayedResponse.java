@@ -72,8 +72,8 @@ record DelayedResponse(
     }
 
     private static <T> T standIn(Class<T> type, T real, BiFunction<String, Object[], Optional<Object>> overrides) {
-        return type.cast(
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
                     Optional<Object> result = overrides.apply(method.getName(), arguments);
                     try {
                         return result.isPresent() ? result.get() : method.invoke(real, arguments);

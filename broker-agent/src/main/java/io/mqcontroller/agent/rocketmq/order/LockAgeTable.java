@@ -54,11 +54,12 @@ final class LockAgeTable extends StandbyTable {
 
     @Override
     void moveFutureTimesBack() {
-        LockInternals.locks(locks).forEach((group, queues) -> queues.keySet().forEach(queue -> {
-            if (LockInternals.ageMs(locks, group, queue).orElse(0L) < -STEP_MS) {
-                LockInternals.setAge(locks, group, queue, 0);
-            }
-        }));
+        LockInternals.locks(locks)
+                .forEach((group, queues) -> queues.keySet().forEach(queue -> {
+                    if (LockInternals.ageMs(locks, group, queue).orElse(0L) < -STEP_MS) {
+                        LockInternals.setAge(locks, group, queue, 0);
+                    }
+                }));
     }
 
     @Override

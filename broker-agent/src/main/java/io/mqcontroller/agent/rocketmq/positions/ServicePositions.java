@@ -51,9 +51,10 @@ public final class ServicePositions implements ReplicatedState {
         live = new LiveProgress(broker);
         timer = Optional.ofNullable(broker.getTimerMessageStore());
         timer.ifPresent(TimerScheduler::prepare);
-        hold = new RetentionHold(store, broker.getScheduleMessageService(), () -> scheduler
-                .map(TimerScheduler::firstPending)
-                .orElse(Pending.NONE));
+        hold = new RetentionHold(
+                store,
+                broker.getScheduleMessageService(),
+                () -> scheduler.map(TimerScheduler::firstPending).orElse(Pending.NONE));
     }
 
     /** @param listener is told, on any thread, of each acknowledged message that will never be delivered, and why */

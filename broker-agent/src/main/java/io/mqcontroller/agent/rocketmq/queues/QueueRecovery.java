@@ -43,8 +43,9 @@ record QueueRecovery(DefaultMessageStore store, StoreQueues queues) {
             damaged.putAll(contradicting(checkpoint.get()));
         } else {
             // A failover under an older release may have undone a deletion.
-            queues.all().stream().filter(this::hasDeletedMessages).forEach(id -> queues.deletions()
-                    .revoke(id.subject()));
+            queues.all().stream()
+                    .filter(this::hasDeletedMessages)
+                    .forEach(id -> queues.deletions().revoke(id.subject()));
         }
         // Older releases wrote checkpoints of queues that they had not checked.
         if (checkpoint.filter(found -> found.syncedUntil().isPresent()).isEmpty()) {
@@ -58,7 +59,8 @@ record QueueRecovery(DefaultMessageStore store, StoreQueues queues) {
         damaged.addAll(queues.all());
         damaged.removeIf(id -> isIntact(id, expected(id, checkpoint), checkpoint.asOf()));
         queues.scanDispatched(
-                checkpoint.asOf(), message -> queues.entriesOf(message).forEach((id, entry) -> {
+                checkpoint.asOf(),
+                message -> queues.entriesOf(message).forEach((id, entry) -> {
                     if (!has(id, entry.offset(), entry.position())) {
                         damaged.add(id);
                     }

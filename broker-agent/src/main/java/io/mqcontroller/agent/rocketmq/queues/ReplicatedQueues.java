@@ -65,9 +65,12 @@ public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatc
         lacking = new LackingQueues(queues::deletedBefore, store::getMinPhyOffset, System::nanoTime);
         dispatcher = new QueueStartDispatcher(store, queues, host);
         maintenance = new QueueMaintenance(store, queues, dispatcher);
-        entries = new EntryComparison(queues, maintenance, () -> Optional.ofNullable(follower)
-                .filter(QueueFollower::hasEqualStates)
-                .map(QueueFollower::master));
+        entries = new EntryComparison(
+                queues,
+                maintenance,
+                () -> Optional.ofNullable(follower)
+                        .filter(QueueFollower::hasEqualStates)
+                        .map(QueueFollower::master));
         keyIndex = new KeyIndexCatchUp(store, queues);
         gap = new RecoveryGap(store);
         supported = new QueueStorage(store).isSupported();
@@ -136,9 +139,11 @@ public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatc
     public void reportTo(WorkMonitor monitor) {
         monitor.watch(Work.LOAD_QUEUES, queues::unloaded);
         monitor.watch(Work.RESTORE_QUEUES, queues::unscannedBytes);
-        monitor.watch(Work.REBUILD_QUEUES, () -> Optional.ofNullable(follower)
-                .map(QueueFollower::queuesToRebuild)
-                .orElse(0));
+        monitor.watch(
+                Work.REBUILD_QUEUES,
+                () -> Optional.ofNullable(follower)
+                        .map(QueueFollower::queuesToRebuild)
+                        .orElse(0));
         monitor.watch(Work.INDEX_KEYS, keyIndex::unindexedBytes);
         monitor.watch(Work.COMPARE_QUEUES, entries::uncomparedEntries);
     }

@@ -151,11 +151,14 @@ final class StoreQueues {
 
     QueueComparison.Own view(QueueId id) {
         ConsumeQueueInterface queue = listed(id);
-        return new QueueComparison.Own(isBatch(queue), end(queue), offset -> entry(queue, offset)
-                .map(QueueEntry::position)
-                // A recovery can leave an entry behind the end of the log, which is no newer message.
-                .filter(position -> position < store.getMaxPhyOffset())
-                .orElse(QueueState.NO_POSITION));
+        return new QueueComparison.Own(
+                isBatch(queue),
+                end(queue),
+                offset -> entry(queue, offset)
+                        .map(QueueEntry::position)
+                        // A recovery can leave an entry behind the end of the log, which is no newer message.
+                        .filter(position -> position < store.getMaxPhyOffset())
+                        .orElse(QueueState.NO_POSITION));
     }
 
     /** Consecutive entries, from the first unexpired one at or behind this offset. */
@@ -223,8 +226,9 @@ final class StoreQueues {
     Optional<QueueEntry> derivedAt(QueueId id, long position) {
         return position < Math.max(0, store.getMinPhyOffset())
                 ? Optional.empty()
-                : new LogMessages(store).at(position).map(message -> originalEntriesOf(message)
-                        .get(id));
+                : new LogMessages(store)
+                        .at(position)
+                        .map(message -> originalEntriesOf(message).get(id));
     }
 
     /** Whether this replica should have the master's entry, and has another. */

@@ -79,10 +79,10 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     private final PendingConnections pending = new PendingConnections(this::serve);
     private volatile ReplicaAuthenticator authenticator = ReplicaAuthenticator.open();
     private volatile SlaveAuthentication authentication = authenticator.asSlave();
-    private final PendingWrites writes =
-            new PendingWrites(this::commitRule, this::confirmedOffsets, () -> getDefaultMessageStore()
-                    .getMessageStoreConfig()
-                    .getSlaveTimeout());
+    private final PendingWrites writes = new PendingWrites(
+            this::commitRule,
+            this::confirmedOffsets,
+            () -> getDefaultMessageStore().getMessageStoreConfig().getSlaveTimeout());
     private final LogPreloader preloader = new LogPreloader(
             () -> getDefaultMessageStore().getCommitLog().getMappedFileQueue().getLastMappedFile());
     private EpochFile epochs;

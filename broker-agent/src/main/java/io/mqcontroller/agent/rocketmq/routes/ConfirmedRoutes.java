@@ -25,7 +25,11 @@ final class ConfirmedRoutes {
 
     /** What a name server keeps of a topic. */
     record TopicRoute(
-            int readQueues, int writeQueues, int permission, int flags, @Nullable TopicQueueMappingInfo mapping) {}
+            int readQueues,
+            int writeQueues,
+            int permission,
+            int flags,
+            @Nullable TopicQueueMappingInfo mapping) {}
 
     static Map<String, TopicRoute> routesOf(TopicConfigAndMappingSerializeWrapper topics) {
         Map<String, TopicRoute> routes = new HashMap<>();

@@ -21,8 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @NullMarked
 class ConfigurationGoldenTest {
     /** No other key may become required. */
-    private static final String MINIMAL =
-            """
+    private static final String MINIMAL = """
             enableControllerMode = true
             controllerAddr = 127.0.0.1:9877
             rocketmqHome = /opt/rocketmq

@@ -11,10 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DurabilityWarningsTest {
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             allAckInSyncStateSet  | yes        | allAckInSyncStateSet=yes is ignored
             allAckInSyncStateSets | true       | did you mean allAckInSyncStateSet?
             flushDiskType         | SYNC       | using ASYNC_FLUSH

@@ -349,8 +349,9 @@ class TimerSchedulerTest extends StoreScenario {
 
         within("the backlog is scheduled").until(() -> timer.getCommitQueueOffset() >= end);
         awaitDispatch();
-        assertEquals(Optional.of("not rolled"), new TimerQueue(store).read(end).map(copy -> copy.getMsg()
-                .getProperty("UNIQ_KEY")));
+        assertEquals(
+                Optional.of("not rolled"),
+                new TimerQueue(store).read(end).map(copy -> copy.getMsg().getProperty("UNIQ_KEY")));
     }
 
     /** A page can end after any word of an entry. */

@@ -193,10 +193,11 @@ class AbsentQueuesTest {
     void aMasterThatCannotNoticeItsLossRejectsSendsAndHandsOver() throws Exception {
         electSecondWithoutQueueAndCheckpoint();
 
-        within("the master is unfit").until(() -> second.queues()
-                .problem()
-                .orElse("")
-                .startsWith("queue 0 of topic t lacks messages that replica 1 has"));
+        within("the master is unfit")
+                .until(() -> second.queues()
+                        .problem()
+                        .orElse("")
+                        .startsWith("queue 0 of topic t lacks messages that replica 1 has"));
         assertEquals(PutMessageStatus.SERVICE_NOT_AVAILABLE, second.write("under a used offset"));
         assertEquals(Optional.empty(), first.queues().problem());
 

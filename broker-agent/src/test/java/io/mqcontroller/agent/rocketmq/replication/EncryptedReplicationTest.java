@@ -121,10 +121,11 @@ class EncryptedReplicationTest extends StoreScenario {
 
     private static void assertRejected(StoreReplica slave, StoreReplica master, String cause) throws Exception {
         slave.follow(master, 1);
-        within("the slave names the cause").until(() -> slave.replication()
-                .logProblem()
-                .filter(problem -> problem.text().contains(cause))
-                .isPresent());
+        within("the slave names the cause")
+                .until(() -> slave.replication()
+                        .logProblem()
+                        .filter(problem -> problem.text().contains(cause))
+                        .isPresent());
         assertEquals(0, slave.ranges().end());
         assertEquals(List.of(), master.replication().getConnectionList());
     }

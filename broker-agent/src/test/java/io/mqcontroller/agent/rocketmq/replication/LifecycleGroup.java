@@ -360,8 +360,9 @@ final class LifecycleGroup implements AutoCloseable {
     /** As RocketMQ's cleaner, which only logs that it failed on a queue that was being deleted. */
     private static void expireQueues(DefaultMessageStore store, long logBegin) {
         try {
-            store.getConsumeQueueTable().values().forEach(topic -> topic.values()
-                    .forEach(queue -> queue.deleteExpiredFile(logBegin)));
+            store.getConsumeQueueTable()
+                    .values()
+                    .forEach(topic -> topic.values().forEach(queue -> queue.deleteExpiredFile(logBegin)));
         } catch (RuntimeException e) {
             System.out.println(
                     "the queues of " + store.getMessageStoreConfig().getStorePathRootDir() + " were not cleaned: " + e);
@@ -555,8 +556,8 @@ final class LifecycleGroup implements AutoCloseable {
             slave.disconnect();
         }
         StoreReplica old = master;
-        unreplicated.ifPresent(
-                queue -> old.store().putMessage(message(queue, "lost", Map.of(MessageConst.PROPERTY_KEYS, "lost"))));
+        unreplicated.ifPresent(queue ->
+                old.store().putMessage(message(queue, "lost", Map.of(MessageConst.PROPERTY_KEYS, "lost"))));
         // The services have read that message, and their positions reach the slave without it.
         if (unreplicated.equals(Optional.of(StoreServices.TIMED))) {
             awaitTimer(old, model.end(StoreServices.TIMED) + 1);

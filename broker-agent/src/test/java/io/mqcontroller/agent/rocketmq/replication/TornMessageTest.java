@@ -81,9 +81,10 @@ class TornMessageTest extends StoreScenario {
 
         slave.follow(master, 1);
 
-        within("the slave has confirmed it").until(() -> master.replication().getConnectionList().stream()
-                .anyMatch(connection ->
-                        connection.getSlaveAckOffset() == master.ranges().end()));
+        within("the slave has confirmed it")
+                .until(() -> master.replication().getConnectionList().stream()
+                        .anyMatch(connection -> connection.getSlaveAckOffset()
+                                == master.ranges().end()));
     }
 
     /** Else its master, which has stayed, would be alone for good. */

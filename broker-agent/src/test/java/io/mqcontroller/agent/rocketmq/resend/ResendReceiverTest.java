@@ -57,9 +57,10 @@ class ResendReceiverTest extends StoreScenario {
         assertEquals(first.properties(), stored.getProperties());
         assertEquals(
                 List.of(1, 7, nowWallMs), List.of(stored.getQueueId(), stored.getFlag(), stored.getBornTimestamp()));
-        StoreReplica.within("the index has it").until(() -> receiver.check(ResendTarget.NOT_SENT, List.of(first))
-                .outcomes()
-                .contains(Outcome.PRESENT));
+        StoreReplica.within("the index has it")
+                .until(() -> receiver.check(ResendTarget.NOT_SENT, List.of(first))
+                        .outcomes()
+                        .contains(Outcome.PRESENT));
 
         master.store().getMessageStoreConfig().setMessageIndexEnable(false);
         long offset = master.ranges().end();

@@ -46,9 +46,10 @@ record AdditionPlan(
                 }
             });
         }
-        groups.entrySet().removeIf(group -> target.groups()
-                .getOrDefault(group.getKey(), JsonObject.EMPTY)
-                .includes(group.getValue()));
+        groups.entrySet()
+                .removeIf(group -> target.groups()
+                        .getOrDefault(group.getKey(), JsonObject.EMPTY)
+                        .includes(group.getValue()));
         List<Subscription> bans = sources.stream()
                 .flatMap(source -> source.readBans().stream())
                 .filter(ban -> !target.readBans().contains(ban))

@@ -93,9 +93,13 @@ record GroupRemoval(Session session, List<Stop> stops, Optional<GroupName> regis
     /** The controllers reject this while a replica is alive, or the master's lease runs. */
     private Optional<String> clean(GroupName group) throws CallException {
         try {
-            session.controllers().askLeader(true, () -> ClientFrame.newBuilder()
-                    .setOperator(OperatorRequest.newBuilder()
-                            .setCleanGroup(CleanGroupRequest.newBuilder().setGroup(group))));
+            session.controllers()
+                    .askLeader(
+                            true,
+                            () -> ClientFrame.newBuilder()
+                                    .setOperator(OperatorRequest.newBuilder()
+                                            .setCleanGroup(CleanGroupRequest.newBuilder()
+                                                    .setGroup(group))));
             return Optional.empty();
         } catch (CallException e) {
             if (e.exitCode() != ExitCode.PRECONDITION) {

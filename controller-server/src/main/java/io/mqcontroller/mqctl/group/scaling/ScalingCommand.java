@@ -154,9 +154,11 @@ abstract class ScalingCommand extends SessionCommand {
             } else if (topic.isOrdered()) {
                 found.add(topic.name());
             }
-            consumers.getOrDefault(topic.name(), Set.of()).forEach(group -> topicsByGroup
-                    .computeIfAbsent(group, key -> new ArrayList<>())
-                    .add(topic.name()));
+            consumers
+                    .getOrDefault(topic.name(), Set.of())
+                    .forEach(group -> topicsByGroup
+                            .computeIfAbsent(group, key -> new ArrayList<>())
+                            .add(topic.name()));
         }
         for (Map.Entry<String, List<String>> group : topicsByGroup.entrySet()) {
             JsonObject config = metadata.groups().getOrDefault(group.getKey(), JsonObject.EMPTY);

@@ -64,8 +64,12 @@ final class DismissCommand extends LossCommand {
                 .setBrokerId(loss.details().getBrokerId())
                 .setId(loss.details().getId())
                 .build();
-        session().controllers().askLeader(false, () -> ClientFrame.newBuilder()
-                .setOperator(OperatorRequest.newBuilder().setDismissLoss(request)));
+        session()
+                .controllers()
+                .askLeader(
+                        false,
+                        () -> ClientFrame.newBuilder()
+                                .setOperator(OperatorRequest.newBuilder().setDismissLoss(request)));
         return kept;
     }
 

@@ -101,8 +101,10 @@ public final class TruncationClient {
                 .build();
         // Every request is safe to repeat, so a lost response is retried.
         OperatorReply reply = controllers
-                .askLeader(false, () -> ClientFrame.newBuilder()
-                        .setOperator(OperatorRequest.newBuilder().setTruncation(relayed)))
+                .askLeader(
+                        false,
+                        () -> ClientFrame.newBuilder()
+                                .setOperator(OperatorRequest.newBuilder().setTruncation(relayed)))
                 .getOperator();
         return reply.getTruncation();
     }

@@ -28,8 +28,7 @@ public final class Orders {
     private static final String TOPIC = "orders";
 
     /** The client reports all of these causes as a missing topic. */
-    private static final String NO_ROUTE =
-            """
+    private static final String NO_ROUTE = """
             Cannot fetch the route of the topic "%s" from the name servers %s. Likely causes:
             - The CA is wrong. Set -Dtls.client.trustCertPath to this cluster's ca.pem.
             - The name servers require TLS. Set the four TLS options of README.md.

@@ -145,10 +145,10 @@ class ConsumerContinuityIT extends ClusterScenario {
         workload.awaitMore(200);
         List<Send> sent = workload.sends().stream().filter(Send::isAcknowledged).toList();
         List<String> keys = sent.stream().map(Send::key).toList();
-        consumers.forEach(consumer ->
-                cluster.await(consumer.process().name() + " has all messages", 60, () -> consumer.receivedAtMs()
-                        .keySet()
-                        .containsAll(keys)));
+        consumers.forEach(consumer -> cluster.await(
+                consumer.process().name() + " has all messages",
+                60,
+                () -> consumer.receivedAtMs().keySet().containsAll(keys)));
         return sent;
     }
 

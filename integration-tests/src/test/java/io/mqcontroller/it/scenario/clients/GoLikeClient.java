@@ -48,13 +48,11 @@ final class GoLikeClient implements AutoCloseable {
     }
 
     CompletableFuture<RemotingFrame> subscribe(String address) {
-        String body =
-                """
+        String body = """
                 {"clientID":"172.17.0.2@1","producerDataSet":[],"consumerDataSet":[{"groupName":"go-%d","consumeType":"CONSUME_PASSIVELY",
                  "messageModel":"CLUSTERING","consumeFromWhere":"CONSUME_FROM_FIRST_OFFSET",
                  "subscriptionDataSet":[{"topic":"%s","subString":"*","subVersion":%d}]}]}
-                """
-                        .formatted(process, TOPIC, process);
+                """.formatted(process, TOPIC, process);
         return call(address, HEARTBEAT, Map.of(), body);
     }
 

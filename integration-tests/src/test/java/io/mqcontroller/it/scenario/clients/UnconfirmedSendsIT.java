@@ -47,8 +47,11 @@ class UnconfirmedSendsIT {
                             .start("kinds", "grpc-1", List.of());
                     ClientProcess remoting = ClientProcess.ordinaryProducer(
                             cluster.folder(), proxied.remotingEndpoint(), "grpc-1", "remoting", 2, 1_000)) {
-                cluster.await("the proxy serves a remoting client", 60, remoting::sends, sends -> sends.stream()
-                        .anyMatch(Send::isAcknowledged));
+                cluster.await(
+                        "the proxy serves a remoting client",
+                        60,
+                        remoting::sends,
+                        sends -> sends.stream().anyMatch(Send::isAcknowledged));
                 Broker slave = proxied.slave();
 
                 slave.process().freeze();
@@ -57,10 +60,15 @@ class UnconfirmedSendsIT {
                 for (String result : round(cluster, direct)) {
                     assertTrue(result.contains("MQBrokerException: CODE: 1 ") && result.contains(ERROR), result);
                 }
-                cluster.await("the proxy's remoting client gets the error", 60, remoting::sends, sends -> sends.stream()
-                        .anyMatch(send -> send.detail().contains(ERROR)));
-                cluster.await("the gRPC client gets an error", 60, () -> !grpc.failedSince(frozenMs)
-                        .isEmpty());
+                cluster.await(
+                        "the proxy's remoting client gets the error",
+                        60,
+                        remoting::sends,
+                        sends -> sends.stream().anyMatch(send -> send.detail().contains(ERROR)));
+                cluster.await(
+                        "the gRPC client gets an error",
+                        60,
+                        () -> !grpc.failedSince(frozenMs).isEmpty());
 
                 slave.process().thaw();
                 cluster.await(

@@ -138,8 +138,9 @@ class ControllerDiskIT {
         // To open its store it needs room.
         victim.process().kill();
         controllers.start(victim);
-        await("it has freed its reserve", () -> !said(victim, "now=\"the reserve is freed\"")
-                .isEmpty());
+        await(
+                "it has freed its reserve",
+                () -> !said(victim, "now=\"the reserve is freed\"").isEmpty());
         await("it follows", () -> victim.httpError("/readyz").contains("\"disk_space\""));
         makeRoom(victim);
         assertEquals(
@@ -181,8 +182,9 @@ class ControllerDiskIT {
     // ---- what is seen, and done to disks
 
     private void awaitFullDiskIsNamed(ControllerNode node) {
-        await(node.id() + " says that its disk is full", () -> !said(node, "event=disk_full ")
-                .isEmpty());
+        await(
+                node.id() + " says that its disk is full",
+                () -> !said(node, "event=disk_full ").isEmpty());
         assertEquals(503, node.httpStatus("/readyz"));
         assertTrue(node.httpError("/readyz").contains("\"disk_space\""), () -> node.httpError("/readyz"));
     }

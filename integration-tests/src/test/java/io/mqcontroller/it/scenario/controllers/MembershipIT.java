@@ -167,10 +167,12 @@ class MembershipIT {
         moving.forEach(controllers::start);
         ControllerNode leader = controllers.awaitLeader();
         assertEquals(leader.address(), leader.metadata().orElseThrow().fields().get("controllerLeaderAddress"));
-        await("all are named where they are", () -> membersAt(leader).getMembersList().stream()
-                .map(Member::getAddress)
-                .collect(Collectors.toSet())
-                .equals(moving.stream().map(ControllerNode::address).collect(Collectors.toSet())));
+        await(
+                "all are named where they are",
+                () -> membersAt(leader).getMembersList().stream()
+                        .map(Member::getAddress)
+                        .collect(Collectors.toSet())
+                        .equals(moving.stream().map(ControllerNode::address).collect(Collectors.toSet())));
         try (RegistrationLoad load = new RegistrationLoad(controllers)) {
             load.awaitMore(5);
         }

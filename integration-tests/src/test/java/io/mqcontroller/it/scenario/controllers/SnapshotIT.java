@@ -106,8 +106,9 @@ class SnapshotIT {
         }
         return Awaitility.await("the longest log is master")
                 .atMost(Patience.of(AWAIT_S))
-                .until(() -> controllers.group(group.name()), view -> view.filter(v -> v.isMaster(2))
-                        .isPresent())
+                .until(
+                        () -> controllers.group(group.name()),
+                        view -> view.filter(v -> v.isMaster(2)).isPresent())
                 .orElseThrow();
     }
 

@@ -36,9 +36,10 @@ class BackupIT extends UpgradeScenario {
             traffic.stopSending();
             // The difference is 0 too while the group has no offsets yet.
             await("all is consumed", () -> traffic.missing().isEmpty());
-            await("all is consumed, and the broker knows it", () -> admin.run(
-                            "consumerProgress", "-g", "reader-of-orders")
-                    .contains("Diff Total: 0"));
+            await(
+                    "all is consumed, and the broker knows it",
+                    () -> admin.run("consumerProgress", "-g", "reader-of-orders")
+                            .contains("Diff Total: 0"));
             // A send that timed out may be stored too.
             before = storedKeys();
             assertTrue(before.size() >= traffic.acknowledged());
@@ -62,18 +63,21 @@ class BackupIT extends UpgradeScenario {
         copy(backup, slave.store());
         Files.delete(slave.store().resolve("brokerIdentity"));
         slave.start();
-        await("it is master", () -> controllers
-                .group(GROUP)
-                .filter(view -> view.master().isPresent())
-                .isPresent());
+        await(
+                "it is master",
+                () -> controllers
+                        .group(GROUP)
+                        .filter(view -> view.master().isPresent())
+                        .isPresent());
         long restored = slave.id().orElseThrow();
         Broker other = slave == one ? two : one;
         other.start();
         group(view -> view.inSync().size() == 2 && view.isMaster(restored));
 
         assertEquals(before, storedKeys());
-        await("consumers go on where they were", () -> admin.run("consumerProgress", "-g", "reader-of-orders")
-                .contains("Diff Total: 0"));
+        await(
+                "consumers go on where they were",
+                () -> admin.run("consumerProgress", "-g", "reader-of-orders").contains("Diff Total: 0"));
         assertTrue(other.commitLog().end() > 0);
     }
 

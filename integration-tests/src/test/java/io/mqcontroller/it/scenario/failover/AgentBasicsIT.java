@@ -55,8 +55,7 @@ class AgentBasicsIT extends ClusterScenario {
     void aConsumerWithTwoConnectionsGetsAllQueues() throws IOException {
         int heartbeat = 34;
         int listConsumers = 38;
-        String consumer =
-                """
+        String consumer = """
                 {"clientID": "only", "consumerDataSet": [{"groupName": "twice", "consumeType": "CONSUME_PASSIVELY",
                  "messageModel": "CLUSTERING"}]}
                 """;

@@ -120,8 +120,10 @@ class AgentFailoverIT extends ClusterScenario {
                             .filter(send -> send.isAcknowledged() && send.startMs() > aloneAtMs)
                             .toList());
             cluster.controllers().startAll();
-            cluster.awaitGroup("the slave has left the SyncStateSet", 60, view -> !view.inSync()
-                    .contains(slave));
+            cluster.awaitGroup(
+                    "the slave has left the SyncStateSet",
+                    60,
+                    view -> !view.inSync().contains(slave));
             load.awaitMore(50);
             cluster.heal();
             assertEquals(List.of(), load.lost(load.finish()));
@@ -133,7 +135,10 @@ class AgentFailoverIT extends ClusterScenario {
     void masterAndControllerLeaderKilledTogether() {
         ControllerNode leader = cluster.controllers().awaitLeader();
         AgentFailover.run(
-                cluster, Fault.KILLED, "agents, all in sync, controller leader with it", true, () -> leader.process()
-                        .kill());
+                cluster,
+                Fault.KILLED,
+                "agents, all in sync, controller leader with it",
+                true,
+                () -> leader.process().kill());
     }
 }

@@ -77,8 +77,12 @@ class EmptyEpochIT extends ClusterScenario {
                     view -> view.masterEpoch() > before.masterEpoch()
                             && view.master().isPresent()
                             && !view.isMaster(before.master().orElseThrow()));
-            cluster.await("it acknowledges", 30, () -> Send.parse(client.lines()).stream()
-                    .anyMatch(send -> send.isAcknowledged() && send.detail().startsWith(slave.address())));
+            cluster.await(
+                    "it acknowledges",
+                    30,
+                    () -> Send.parse(client.lines()).stream()
+                            .anyMatch(send ->
+                                    send.isAcknowledged() && send.detail().startsWith(slave.address())));
             cluster.heal();
             client.finish();
         }

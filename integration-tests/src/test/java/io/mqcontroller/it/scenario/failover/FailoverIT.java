@@ -73,8 +73,11 @@ class FailoverIT extends ClusterScenario {
     @Order(4)
     void masterAndControllerLeaderKilledTogether() {
         ControllerNode leader = cluster.controllers().awaitLeader();
-        BrokerFailover.run(cluster, Fault.KILLED, "controller leader killed with it", () -> leader.process()
-                .kill());
+        BrokerFailover.run(
+                cluster,
+                Fault.KILLED,
+                "controller leader killed with it",
+                () -> leader.process().kill());
     }
 
     @Test
@@ -87,8 +90,10 @@ class FailoverIT extends ClusterScenario {
                 .orElseThrow();
         try (Workload workload = Workload.start(cluster)) {
             cluster.broker(slave).process().freeze();
-            GroupView shrunk = cluster.awaitGroup("the slave has left the SyncStateSet", 40, view -> !view.inSync()
-                    .contains(slave));
+            GroupView shrunk = cluster.awaitGroup(
+                    "the slave has left the SyncStateSet",
+                    40,
+                    view -> !view.inSync().contains(slave));
             assertTrue(shrunk.setEpoch() > before.setEpoch(), shrunk.toString());
             assertEquals(before.masterEpoch(), shrunk.masterEpoch(), "nobody was elected");
             workload.awaitMore(20);

@@ -58,8 +58,10 @@ class SingleControllerIT extends ClusterScenario {
                 .orElseThrow();
         try (Workload workload = Workload.start(cluster)) {
             cluster.broker(slave).process().kill();
-            cluster.awaitGroup("the dead slave has left the SyncStateSet", 60, view -> view.inSync()
-                    .equals(Set.of(master.id().getAsLong())));
+            cluster.awaitGroup(
+                    "the dead slave has left the SyncStateSet",
+                    60,
+                    view -> view.inSync().equals(Set.of(master.id().getAsLong())));
             workload.awaitMore(20);
         }
         master.process().kill();

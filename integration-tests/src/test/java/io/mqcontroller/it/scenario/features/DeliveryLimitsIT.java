@@ -39,8 +39,11 @@ class DeliveryLimitsIT {
                 lower(cluster, "maxMessageSize", 10);
                 lower(cluster, "timerMaxDelaySec", 1);
                 cluster.brokers().forEach(broker -> disks.fillTo(broker.store(), FULL_PERCENT));
-                cluster.await("sends are rejected", 120, () -> application.sends().stream()
-                        .anyMatch(send -> send.detail().contains("disk is full")));
+                cluster.await(
+                        "sends are rejected",
+                        120,
+                        () -> application.sends().stream()
+                                .anyMatch(send -> send.detail().contains("disk is full")));
                 assertFalse(application.checker().outstanding().isEmpty());
 
                 application.awaitAllDelivered();

@@ -91,8 +91,10 @@ class LaterMessagesIT extends NetworkScenario {
     private void popSome() {
         try (ClientProcess consumer = ClientProcess.consumer(
                 cluster.folder(), cluster.nameServer().address(), "later" + topics, "latecomer", "pop")) {
-            cluster.await("something is popped", 60, () -> consumer.lines().stream()
-                    .anyMatch(line -> line.startsWith("RECV ")));
+            cluster.await(
+                    "something is popped",
+                    60,
+                    () -> consumer.lines().stream().anyMatch(line -> line.startsWith("RECV ")));
         }
     }
 

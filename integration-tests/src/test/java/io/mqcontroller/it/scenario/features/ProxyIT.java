@@ -28,12 +28,10 @@ class ProxyIT {
                 .start()) {
             int port = Ports.free();
             Files.writeString(
-                    cluster.folder().resolve("proxy.json"),
-                    """
+                    cluster.folder().resolve("proxy.json"), """
                     {"rocketMQClusterName": "%s", "remotingListenPort": %d, "grpcServerPort": %d,
                      "localServeAddr": "127.0.0.1", "enableTopicMessageTypeCheck": false}
-                    """
-                            .formatted(Broker.CLUSTER, port, Ports.free()));
+                    """.formatted(Broker.CLUSTER, port, Ports.free()));
             Broker slave = cluster.add(Map.of());
             slave.use(BrokerKind.WITH_PROXY);
             slave.start();

@@ -49,9 +49,7 @@ class ClassArchiveIT {
 
     private void javaThatMakesNoArchiveWhile(Path busy, Path made) throws IOException {
         Path java = Files.createDirectories(folder.resolve("jdk/bin")).resolve("java");
-        Files.writeString(
-                java,
-                """
+        Files.writeString(java, """
                 #!/bin/sh
                 case $* in
                     *ArchiveClassesAtExit*)
@@ -60,8 +58,7 @@ class ClassArchiveIT {
                         ;;
                 esac
                 exec '%s/bin/java' "$@"
-                """
-                        .formatted(made, busy, System.getProperty("java.home")));
+                """.formatted(made, busy, System.getProperty("java.home")));
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 

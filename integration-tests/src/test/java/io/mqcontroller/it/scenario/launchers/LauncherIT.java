@@ -207,9 +207,7 @@ class LauncherIT {
         Files.writeString(home.resolve("release"), "JAVA_VERSION=\"17.0.1\"\n");
         Path read = folder.resolve("read");
         Path archived = folder.resolve("archived");
-        Path java = Files.writeString(
-                home.resolve("bin/java"),
-                """
+        Path java = Files.writeString(home.resolve("bin/java"), """
                 #!/bin/sh
                 case "$*" in
                 *ArchiveClassesAtExit*)
@@ -217,8 +215,7 @@ class LauncherIT {
                     touch %s ;;
                 *) echo done ;;
                 esac
-                """
-                        .formatted(read, archived));
+                """.formatted(read, archived));
         assertTrue(java.toFile().setExecutable(true));
         ProcessBuilder command =
                 new ProcessBuilder(Product.underTest().mqctl().toString(), "help").redirectErrorStream(true);

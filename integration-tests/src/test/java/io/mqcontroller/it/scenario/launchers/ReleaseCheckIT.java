@@ -119,9 +119,10 @@ class ReleaseCheckIT {
             OperatorCommand mqctl = new OperatorCommand(
                     folder, cluster.controllers().awaitLeader().address());
             try (ManagedProcess broker = start(home, "-c", file)) {
-                cluster.await("mqctl knows the release", 90, () -> mqctl.run("features")
-                        .output()
-                        .contains(warning));
+                cluster.await(
+                        "mqctl knows the release",
+                        90,
+                        () -> mqctl.run("features").output().contains(warning));
 
                 assertContains(mqctl.run("doctor").output(), warning, "broker-a");
                 assertContains(

@@ -46,8 +46,7 @@ class AclMigrationIT extends UpgradeScenario {
     private static final ApplicationClient SHOP = new ApplicationClient("127.0.0.1", "shop-user", "of-the-shop");
     private static final ApplicationClient REPORTS = new ApplicationClient("127.0.0.1", "reports", "of-reports");
 
-    private static final String ACCOUNTS =
-            """
+    private static final String ACCOUNTS = """
             accounts:
               - {accessKey: shop-user, secretKey: of-the-shop, topicPerms: ["orders=PUB|SUB"], groupPerms: ["TOOLS_CONSUMER=SUB"],
                  defaultTopicPerm: DENY, defaultGroupPerm: DENY}
@@ -94,10 +93,12 @@ class AclMigrationIT extends UpgradeScenario {
         start(migrated);
         assertPermissions(masterOf(migrated));
         String[] listUser = steps.get(3).replace("CLUSTER", Broker.CLUSTER).split(" ");
-        await("the users are listed", () -> new AdminTool(VERSION, folder, nameServer.address())
-                .signingAs("operator", "of-operator")
-                .run(listUser[1], listUser[2], listUser[3])
-                .contains("shop-user"));
+        await(
+                "the users are listed",
+                () -> new AdminTool(VERSION, folder, nameServer.address())
+                        .signingAs("operator", "of-operator")
+                        .run(listUser[1], listUser[2], listUser[3])
+                        .contains("shop-user"));
 
         for (Broker broker : migrated) {
             broker.process().terminate(60);

@@ -57,9 +57,11 @@ class ApacheControllersIT extends UpgradeScenario {
         again.startAll();
         await("their controllers are ready", again::isReady);
         master.start();
-        await("it is master again", () -> again.group(GROUP)
-                .filter(view -> view.master().isPresent())
-                .isPresent());
+        await(
+                "it is master again",
+                () -> again.group(GROUP)
+                        .filter(view -> view.master().isPresent())
+                        .isPresent());
         slave.start();
         awaitBothInSync(again);
         failOver(again, one, two, traffic);
@@ -85,9 +87,11 @@ class ApacheControllersIT extends UpgradeScenario {
     }
 
     private void awaitBothInSync(ControllerCluster controllers) {
-        await("both are in sync", () -> controllers
-                .group(GROUP)
-                .filter(view -> view.inSync().equals(Set.of(1L, 2L)))
-                .isPresent());
+        await(
+                "both are in sync",
+                () -> controllers
+                        .group(GROUP)
+                        .filter(view -> view.inSync().equals(Set.of(1L, 2L)))
+                        .isPresent());
     }
 }

@@ -42,15 +42,17 @@ class OldClusterUpgradeIT extends UpgradeScenario {
 
         first.restartAs(VERSION);
         for (Pair pair : pairs) {
-            await("the new name server knows it", () -> list(first)
-                    .contains(pair.master().address()));
+            await(
+                    "the new name server knows it",
+                    () -> list(first).contains(pair.master().address()));
         }
         second.restartAs(VERSION);
         controllers.startAll();
         await("the controller is ready", controllers::isReady);
         for (Pair pair : pairs) {
-            await("the new name server knows it", () -> list(second)
-                    .contains(pair.master().address()));
+            await(
+                    "the new name server knows it",
+                    () -> list(second).contains(pair.master().address()));
             upgrade(pair);
         }
 
@@ -71,10 +73,12 @@ class OldClusterUpgradeIT extends UpgradeScenario {
 
         Broker master = controlled(pair, "master");
         Broker slave = controlled(pair, "slave");
-        await("both are in sync", () -> controllers
-                .group(pair.group())
-                .filter(view -> view.inSync().equals(Set.of(1L, 2L)))
-                .isPresent());
+        await(
+                "both are in sync",
+                () -> controllers
+                        .group(pair.group())
+                        .filter(view -> view.inSync().equals(Set.of(1L, 2L)))
+                        .isPresent());
         long taken = master.commitLog().end();
         await("it takes messages again", () -> master.commitLog().end() > taken + 10_000);
         assertNotEquals(0, slave.commitLog().end());

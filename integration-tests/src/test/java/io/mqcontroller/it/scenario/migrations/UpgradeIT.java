@@ -25,8 +25,9 @@ class UpgradeIT extends PairUpgrade {
         Broker longer = withAgent("master");
         group(view -> view.inSync().equals(Set.of(1L, 2L)));
         String cutOff = longer.store().resolve("cut-off").toString();
-        await("what only the old master had is kept, and shown", () -> describe()
-                .contains("are kept in " + cutOff));
+        await(
+                "what only the old master had is kept, and shown",
+                () -> describe().contains("are kept in " + cutOff));
 
         createTopic("after", shorter, longer);
         List<Send> sends = sendAndKill(shorter);

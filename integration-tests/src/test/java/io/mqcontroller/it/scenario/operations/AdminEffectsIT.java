@@ -71,13 +71,14 @@ class AdminEffectsIT {
         assertEquals("6", ours.afterSwitchover().get("routes/it-orders/0/perm"), "a new master undoes it");
 
         List<String> page = Files.readAllLines(Checkout.root().resolve("docs/design/rocketmq-behaviour.md"));
-        script.steps().forEach(step -> step.differences().forEach((key, value) -> {
-            assertEquals(value, ours.afterSwitchover().get(key), key);
-            assertNotEquals(value, unmodified.afterSwitchover().get(key), key);
-            assertTrue(
-                    page.stream().anyMatch(line -> line.startsWith("| `" + step.command())),
-                    "the table of differences lacks " + step);
-        }));
+        script.steps()
+                .forEach(step -> step.differences().forEach((key, value) -> {
+                    assertEquals(value, ours.afterSwitchover().get(key), key);
+                    assertNotEquals(value, unmodified.afterSwitchover().get(key), key);
+                    assertTrue(
+                            page.stream().anyMatch(line -> line.startsWith("| `" + step.command())),
+                            "the table of differences lacks " + step);
+                }));
     }
 
     private static Stream<String> differences(AdminScript script, AdminFacts unmodified, AdminFacts ours) {

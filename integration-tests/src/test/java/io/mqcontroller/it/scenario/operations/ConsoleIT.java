@@ -326,8 +326,10 @@ class ConsoleIT {
     private void awaitInChinese(String... parts) {
         choose("zh");
         try {
-            await("the events in Chinese", () -> browser.text("#group-events"), text -> Stream.of(parts)
-                    .allMatch(text::contains));
+            await(
+                    "the events in Chinese",
+                    () -> browser.text("#group-events"),
+                    text -> Stream.of(parts).allMatch(text::contains));
         } finally {
             choose("en");
         }
@@ -336,10 +338,7 @@ class ConsoleIT {
     @Test
     @Order(0)
     void replicasWithTheSameSettingsShareAColumn() {
-        assertEquals(
-                "Replicas|1, 3|2 same|1|1 warn|other|true|false",
-                browser.evaluate(
-                        """
+        assertEquals("Replicas|1, 3|2 same|1|1 warn|other|true|false", browser.evaluate("""
                         import('/console/js/settings.js').then(({ settingsOf }) => {
                           const replicas = [1, 2, 3].map((id) => ({ id, settings: { same: 1, other: id !== 2 } }));
                           return [...settingsOf([...replicas, { id: 4 }]).querySelectorAll('tr')]
@@ -350,10 +349,7 @@ class ConsoleIT {
     @Test
     @Order(0)
     void theRoleHistoryIsDrawnToScale() {
-        assertEquals(
-                4L,
-                browser.evaluate(
-                        """
+        assertEquals(4L, browser.evaluate("""
                         import('/console/js/history.js').then(({ historyOf }) => {
                           const events = [60, 20, 10].map((ago) => ({
                             kind: 'master_changed', at: Date.now() - ago * 1000, masterBefore: null, setBefore: [], master: 1, set: [1], masterEpoch: 1 }));
@@ -368,8 +364,7 @@ class ConsoleIT {
     @Test
     @Order(0)
     void rowsAndMachinesFollowTheLeadersAssessment() {
-        browser.evaluate(
-                """
+        browser.evaluate("""
                 void Promise.all([import('/console/js/model.js'), import('/console/js/places.js')]).then(([{ Model }, { ifLost }]) => {
                   const group = (name, problem, slave) => ({ name, problem, master: 1, syncStateSet: [1, 2], replicas: [
                     { id: 1, address: 'a:1', alive: true }, { id: 2, address: 'b:1', alive: true, ...slave }] });

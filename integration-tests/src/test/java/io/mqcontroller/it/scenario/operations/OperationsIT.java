@@ -206,8 +206,11 @@ class OperationsIT {
                 "only the outdated replica is alive", 120, view -> view.alive().equals(Set.of(id)));
 
         String elect = "group elect " + GROUP + " --unclean";
-        cluster.await("the dry run shows the loss", 60, () -> run(elect + " --dry-run"), result -> result.output()
-                .contains("lacks at least 2."));
+        cluster.await(
+                "the dry run shows the loss",
+                60,
+                () -> run(elect + " --dry-run"),
+                result -> result.output().contains("lacks at least 2."));
         assertFalse(cluster.group().orElseThrow().isMaster(id));
         expect(elect + " --yes", "elected: broker " + id);
         expect("status", "mqctl group truncated");

@@ -71,8 +71,10 @@ class PrometheusIT extends ClusterScenario {
                 broker.process().kill();
             }
         }
-        cluster.awaitGroup("the master is alone", 60, view -> view.inSync()
-                .equals(Set.of(master.id().getAsLong())));
+        cluster.awaitGroup(
+                "the master is alone",
+                60,
+                view -> view.inSync().equals(Set.of(master.id().getAsLong())));
         master.process().kill();
         awaitAlarm(true);
         cluster.heal();
@@ -137,8 +139,10 @@ class PrometheusIT extends ClusterScenario {
             browser.type("only for tests");
             browser.click("dialog button.main");
             String switchOver = "[data-action=switch-over-" + before + "]:not([disabled])";
-            cluster.await("who is signed in may switch over", 60, () -> !browser.text(switchOver)
-                    .isEmpty());
+            cluster.await(
+                    "who is signed in may switch over",
+                    60,
+                    () -> !browser.text(switchOver).isEmpty());
             screenshots.take();
             browser.click(switchOver);
             browser.click("dialog button.main");
@@ -148,8 +152,10 @@ class PrometheusIT extends ClusterScenario {
                     () -> browser.text("#group-events"),
                     events -> events.matches("(?s).*\\d was replaced; [\\d.:]+ is master.*"));
             // The page shows the election before the new master accepts writes, which ends the switchover.
-            cluster.await("the dialog has closed", 60, () -> browser.text("dialog[open]")
-                    .isEmpty());
+            cluster.await(
+                    "the dialog has closed",
+                    60,
+                    () -> browser.text("dialog[open]").isEmpty());
             browser.press("Escape");
             assertEquals("grid", browser.evaluate("document.activeElement.id"));
             assertEquals(List.of(), browser.complaints());

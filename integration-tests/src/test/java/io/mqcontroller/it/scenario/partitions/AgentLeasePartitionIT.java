@@ -18,15 +18,17 @@ class AgentLeasePartitionIT extends AgentPartition {
 
     @Test
     void masterWhoseWordsDoNotReachTheControllersIsReplaced() {
-        isReplaced("the controllers, but hears them", old -> controllerHosts()
-                .forEach(controller -> network.cutOneWay(old.host(), controller)));
+        isReplaced(
+                "the controllers, but hears them",
+                old -> controllerHosts().forEach(controller -> network.cutOneWay(old.host(), controller)));
     }
 
     /** The leader hears it for as long as its connection lasts, and answers in vain. */
     @Test
     void masterThatDoesNotHearTheControllersIsReplaced() {
-        isReplaced("the controllers, but is heard", old -> controllerHosts()
-                .forEach(controller -> network.cutOneWay(controller, old.host())));
+        isReplaced(
+                "the controllers, but is heard",
+                old -> controllerHosts().forEach(controller -> network.cutOneWay(controller, old.host())));
     }
 
     @Test

@@ -64,8 +64,10 @@ abstract class AgentPartition extends NetworkScenario {
         try (TwoSides sides = TwoSides.watch(cluster)) {
             long cutAtMs = System.currentTimeMillis();
             network.cut(master.host(), slave.host());
-            cluster.awaitGroup("the slave has left the SyncStateSet", 30, view -> !view.inSync()
-                    .contains(slave.id().orElseThrow()));
+            cluster.awaitGroup(
+                    "the slave has left the SyncStateSet",
+                    30,
+                    view -> !view.inSync().contains(slave.id().orElseThrow()));
             long shrunkMs = System.currentTimeMillis() - cutAtMs;
             sides.awaitMore(master, 50);
 

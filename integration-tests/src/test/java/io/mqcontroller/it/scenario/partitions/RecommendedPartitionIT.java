@@ -31,8 +31,10 @@ class RecommendedPartitionIT extends NetworkScenario {
             int sentBefore = workload.sends().size();
 
             network.cut(slave.host(), cluster.master().host());
-            cluster.awaitGroup("the slave is evicted", 30, view -> !view.inSync()
-                    .contains(slave.id().orElseThrow()));
+            cluster.awaitGroup(
+                    "the slave is evicted",
+                    30,
+                    view -> !view.inSync().contains(slave.id().orElseThrow()));
             workload.awaitMore(100);
             assertEquals(
                     List.of(),

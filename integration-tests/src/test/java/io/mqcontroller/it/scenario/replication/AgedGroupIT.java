@@ -75,11 +75,13 @@ class AgedGroupIT {
     }
 
     private static void rebuildWithoutKeepingTheStore(TestCluster cluster, Broker slave) throws IOException {
-        cluster.await("both slaves are electable", 60, () -> mqctl(
-                        cluster, "group", "describe", cluster.groupName(), "-o", "json")
-                .output()
-                .replaceAll("\\s", "")
-                .contains("\"state\":\"ok\""));
+        cluster.await(
+                "both slaves are electable",
+                60,
+                () -> mqctl(cluster, "group", "describe", cluster.groupName(), "-o", "json")
+                        .output()
+                        .replaceAll("\\s", "")
+                        .contains("\"state\":\"ok\""));
         CompletableFuture<OperatorCommand.Result> command = CompletableFuture.supplyAsync(
                 () -> mqctl(cluster, "group", "rebuild", cluster.groupName(), idOf(slave), "--yes", "--discard"));
         cluster.await("the broker exits", 60, () -> !slave.isRunning() || command.isDone());

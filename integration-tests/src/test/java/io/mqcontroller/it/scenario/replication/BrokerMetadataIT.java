@@ -89,9 +89,11 @@ class BrokerMetadataIT {
 
         Broker third =
                 secured.slaves().stream().filter(Broker::isRunning).findFirst().orElseThrow();
-        cluster.await("the slave has stored the offset", 60, () -> Files.readString(
-                        third.store().resolve("config/consumerOffset.json"))
-                .contains("orders@billing"));
+        cluster.await(
+                "the slave has stored the offset",
+                60,
+                () -> Files.readString(third.store().resolve("config/consumerOffset.json"))
+                        .contains("orders@billing"));
         setRetryDelay(second, "billing", 888_000);
         // First, so that the slave is not elected between the two kills.
         cluster.controllers().killAll();

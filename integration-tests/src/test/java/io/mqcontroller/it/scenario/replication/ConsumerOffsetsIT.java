@@ -210,10 +210,13 @@ class ConsumerOffsetsIT extends ClusterScenario {
     }
 
     private void awaitReceived(ClientProcess consumer, Set<String> sent) {
-        cluster.await("all is received", 60, () -> Received.by(consumer).stream()
-                .map(Received::key)
-                .collect(Collectors.toSet())
-                .containsAll(sent));
+        cluster.await(
+                "all is received",
+                60,
+                () -> Received.by(consumer).stream()
+                        .map(Received::key)
+                        .collect(Collectors.toSet())
+                        .containsAll(sent));
     }
 
     /** Not by keys alone: a send that was not acknowledged may be stored all the same, and one that was repeated twice. */

@@ -99,9 +99,11 @@ class BrokerAuthorizationIT {
                     ALLOWED.repeat(second, 0, ApplicationClient.SEND_FIELDS, "repeated")
                             .code());
             awaitOutput(cluster, admin, "outside", "listUser", "-b", first.address());
-            cluster.await("the slave has the new topic", 60, () -> Files.readString(
-                            first.store().resolve("config/topics.json"))
-                    .contains("\"later\""));
+            cluster.await(
+                    "the slave has the new topic",
+                    60,
+                    () -> Files.readString(first.store().resolve("config/topics.json"))
+                            .contains("\"later\""));
             String read = admin.run("printMsg", "-t", "orders");
             assertTrue(
                     read.contains("BODY: before") && read.contains("BODY: after") && !read.contains("BODY: repeated"),
@@ -161,12 +163,10 @@ class BrokerAuthorizationIT {
                 SUCCESS,
                 OPERATOR.call(master, CREATE_USER, Map.of("username", client.user()), user)
                         .code());
-        String acl =
-                """
+        String acl = """
                 {"subject":"User:%s","policies":[{"entries":[
                   {"resource":"Topic:orders","actions":["Pub"],"decision":"Allow","sourceIps":["%s"]}]}]}
-                """
-                        .formatted(client.user(), from);
+                """.formatted(client.user(), from);
         assertEquals(
                 SUCCESS,
                 OPERATOR.call(master, CREATE_ACL, Map.of("subject", "User:" + client.user()), acl)
@@ -254,9 +254,10 @@ class BrokerAuthorizationIT {
 
     private static void assertStoredAsFromOutside(TestCluster cluster, Broker through, Broker master) throws Exception {
         RemotingFrame sent = cluster.await(
-                        "a forwarded message is stored", 30, () -> trySend(through), response -> response.map(
-                                        RemotingFrame::code)
-                                .equals(Optional.of(SUCCESS)))
+                        "a forwarded message is stored",
+                        30,
+                        () -> trySend(through),
+                        response -> response.map(RemotingFrame::code).equals(Optional.of(SUCCESS)))
                 .orElseThrow();
         String offset = Long.toString(Long.parseLong(sent.fields().get("msgId").substring(16), 16));
         byte[] message = OPERATOR.call(

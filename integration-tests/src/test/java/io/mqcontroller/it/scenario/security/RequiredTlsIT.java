@@ -68,8 +68,11 @@ class RequiredTlsIT {
                 // The producer keeps its route, so the companion must carry its TLS.
                 servers.master().process().kill();
                 long killedMs = System.currentTimeMillis();
-                servers.await("the producer continues", 60, () -> Send.parse(producer.lines()).stream()
-                        .anyMatch(send -> send.isAcknowledged() && send.startMs() > killedMs));
+                servers.await(
+                        "the producer continues",
+                        60,
+                        () -> Send.parse(producer.lines()).stream()
+                                .anyMatch(send -> send.isAcknowledged() && send.startMs() > killedMs));
             }
 
             servers.nameServer().addJvmOption(PERMISSIVE);

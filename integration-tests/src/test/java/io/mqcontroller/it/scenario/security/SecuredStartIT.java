@@ -61,8 +61,9 @@ class SecuredStartIT {
         startBroker("broker-1");
         startBroker("broker-2");
         String own = files.resolve("controller-n0/controller.conf").toString();
-        await("both brokers have an id", () -> brokers.stream()
-                .allMatch(broker -> broker.id().isPresent()));
+        await(
+                "both brokers have an id",
+                () -> brokers.stream().allMatch(broker -> broker.id().isPresent()));
         await(
                 "both are in the SyncStateSet",
                 () -> mqctl.run("-c", own, "group", "describe", "broker-a", "-o", "json")
@@ -81,11 +82,13 @@ class SecuredStartIT {
         Broker slave = brokers.get(1 - brokers.indexOf(master));
         Path companionLog =
                 folder.resolve("home-broker-" + (brokers.indexOf(master) + 1) + "/logs/rocketmqlogs/companion.log");
-        await("the companion has verified the controller", () -> Files.readString(companionLog)
-                .contains("the controllers respond"));
+        await(
+                "the companion has verified the controller",
+                () -> Files.readString(companionLog).contains("the controllers respond"));
         master.process().kill();
-        await("the companion has learnt of the new master", () -> Files.readString(companionLog)
-                .contains("master is " + slave.address()));
+        await(
+                "the companion has learnt of the new master",
+                () -> Files.readString(companionLog).contains("master is " + slave.address()));
 
         AdminTool admin = new AdminTool(RELEASE, folder, Host.LOCAL.at(nameServerPort));
         String unsigned = admin.run("getBrokerConfig", "-b", slave.address());

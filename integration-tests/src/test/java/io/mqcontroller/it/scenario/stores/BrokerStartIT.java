@@ -69,8 +69,10 @@ class BrokerStartIT {
                         topic,
                         4,
                         List.of(cluster.master().address()));
-                cluster.await("the slave has it on its disk", 60, () -> Files.readString(topics)
-                        .contains(topic));
+                cluster.await(
+                        "the slave has it on its disk",
+                        60,
+                        () -> Files.readString(topics).contains(topic));
             }
             slave.process().kill();
             for (Path file : damaged) {

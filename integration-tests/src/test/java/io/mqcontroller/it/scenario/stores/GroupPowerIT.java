@@ -103,8 +103,9 @@ class GroupPowerIT {
                     () -> System.currentTimeMillis() > dueWallMs + CUT_AFTER_DUE_MS);
             cluster.controllers().killAll();
             volumesOf(master).forEach(disks::fail);
-            cluster.brokers().stream().filter(broker -> !broker.equals(master)).forEach(slave -> volumesOf(slave)
-                    .forEach(disks::fail));
+            cluster.brokers().stream()
+                    .filter(broker -> !broker.equals(master))
+                    .forEach(slave -> volumesOf(slave).forEach(disks::fail));
         } finally {
             Disks.kill(processes);
         }

@@ -67,8 +67,10 @@ class StoreOwnerIT {
         broker.start();
         ManagedProcess process = broker.process();
         Path maps = Path.of("/proc/" + process.pid() + "/maps");
-        cluster.await("the broker loads its store", 60, () -> Files.readString(maps)
-                .contains(broker.store() + "/checkpoint"));
+        cluster.await(
+                "the broker loads its store",
+                60,
+                () -> Files.readString(maps).contains(broker.store() + "/checkpoint"));
         cluster.await("the broker waits for the pipe", 60, () -> {
             process.dumpThreads();
             return process.tail(10_000).contains("ScheduleMessageService.load(");

@@ -140,13 +140,16 @@ class CompatibilityTableIT {
         working.forEach(row -> await(row.group + " is registered", row::isRegistered));
         working.forEach(Row::startProducer);
         if (column.controllers) {
-            await("both are in sync", () -> controllers
-                    .group(controlled.group)
-                    .filter(view -> view.inSync().equals(Set.of(1L, 2L)))
-                    .isPresent());
+            await(
+                    "both are in sync",
+                    () -> controllers
+                            .group(controlled.group)
+                            .filter(view -> view.inSync().equals(Set.of(1L, 2L)))
+                            .isPresent());
         } else {
-            await("they say whom they miss", () -> controlled.brokers.stream()
-                    .allMatch(broker -> broker.hasLogged("maybe the controllers in")));
+            await(
+                    "they say whom they miss",
+                    () -> controlled.brokers.stream().allMatch(broker -> broker.hasLogged("maybe the controllers in")));
             assertFalse(controlled.isRegistered(), "nobody gave it a role");
         }
 

@@ -130,9 +130,10 @@ class ReleasedStoresIT {
     private static void assertReaderResumes(TestCluster cluster, Set<String> unread) {
         try (ClientProcess reader =
                 ClientProcess.consumer(cluster.folder(), cluster.nameServer().address(), TOPIC, "reader")) {
-            cluster.await("the consumer has its unread messages", 60, () -> reader.receivedAtMs()
-                    .keySet()
-                    .containsAll(unread));
+            cluster.await(
+                    "the consumer has its unread messages",
+                    60,
+                    () -> reader.receivedAtMs().keySet().containsAll(unread));
             reader.finish();
             assertEquals(unread, reader.receivedAtMs().keySet());
         }

@@ -101,11 +101,14 @@ class RollingUpgradeIT {
     }
 
     private boolean areMastersAtHome() {
-        return GROUPS.stream().allMatch(group -> cluster.controllers()
-                .group(group)
-                .filter(view -> view.master().isPresent()
-                        && view.addresses().get(view.master().getAsLong()).startsWith(HOMES.get(group) + ":"))
-                .isPresent());
+        return GROUPS.stream()
+                .allMatch(group -> cluster.controllers()
+                        .group(group)
+                        .filter(view -> view.master().isPresent()
+                                && view.addresses()
+                                        .get(view.master().getAsLong())
+                                        .startsWith(HOMES.get(group) + ":"))
+                        .isPresent());
     }
 
     /** @param holdMs of preferred masters; 0: none is preferred */
@@ -146,10 +149,12 @@ class RollingUpgradeIT {
     }
 
     private boolean isWhole() {
-        return GROUPS.stream().allMatch(group -> cluster.controllers()
-                .group(group)
-                .filter(view -> view.master().isPresent() && view.inSync().size() == MACHINES.size())
-                .isPresent());
+        return GROUPS.stream()
+                .allMatch(group -> cluster.controllers()
+                        .group(group)
+                        .filter(view ->
+                                view.master().isPresent() && view.inSync().size() == MACHINES.size())
+                        .isPresent());
     }
 
     /** Lower is better. */

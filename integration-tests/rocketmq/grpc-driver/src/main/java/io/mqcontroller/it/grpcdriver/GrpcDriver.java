@@ -133,12 +133,11 @@ public final class GrpcDriver {
         String key = topic + "-" + sent++;
         MessageBuilder builder =
                 clients.newMessageBuilder().setTopic(topic).setBody(key.getBytes(StandardCharsets.UTF_8));
-        Message message =
-                switch (type) {
-                    case NORMAL -> builder.build();
-                    case FIFO -> builder.setMessageGroup(sequence).build();
-                    case LITE -> builder.setLiteTopic(sequence).build();
-                };
+        Message message = switch (type) {
+            case NORMAL -> builder.build();
+            case FIFO -> builder.setMessageGroup(sequence).build();
+            case LITE -> builder.setLiteTopic(sequence).build();
+        };
         long startMs = System.currentTimeMillis();
         String outcome;
         try {

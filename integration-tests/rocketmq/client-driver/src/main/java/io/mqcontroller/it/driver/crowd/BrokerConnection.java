@@ -60,8 +60,11 @@ final class BrokerConnection {
                     }
                 })
                 .connect(NetworkUtil.string2SocketAddress(address));
-        connected.channel().closeFuture().addListener(closed -> List.copyOf(pending.values())
-                .forEach(response -> response.complete(NO_RESPONSE)));
+        connected
+                .channel()
+                .closeFuture()
+                .addListener(
+                        closed -> List.copyOf(pending.values()).forEach(response -> response.complete(NO_RESPONSE)));
         return new BrokerConnection(connected, pending);
     }
 

@@ -79,66 +79,51 @@ public final class AgentCore {
     }
 
     private void onEvent(AgentEvent event) {
-        if (event instanceof AgentEvent.Tick tick) {
-            onTick(tick.broker());
-        } else if (event instanceof AgentEvent.Woken) {
-            // Only time has gone on.
-        } else if (event instanceof AgentEvent.Answered answered) {
-            onAnswered(answered);
-        } else if (event instanceof AgentEvent.Pushed pushed) {
-            if (search.isCurrent(pushed.connection())) {
-                onView(pushed.group());
+        switch (event) {
+            case AgentEvent.Tick tick -> onTick(tick.broker());
+            case AgentEvent.Woken _ -> {
+                // Only time has gone on.
             }
-        } else if (event instanceof AgentEvent.Greeted greeted) {
-            if (search.onGreeted(greeted)) {
-                onLeaderFound();
+            case AgentEvent.Answered answered -> onAnswered(answered);
+            case AgentEvent.Pushed pushed -> {
+                if (search.isCurrent(pushed.connection())) {
+                    onView(pushed.group());
+                }
             }
-        } else if (event instanceof AgentEvent.ConnectionLost lost) {
-            if (search.isCurrent(lost.connection())) {
-                search.onLost(lost.reason());
-                forgetRequests();
-            } else {
-                search.onOtherLost(lost.connection());
+            case AgentEvent.Greeted greeted -> {
+                if (search.onGreeted(greeted)) {
+                    onLeaderFound();
+                }
             }
-        } else if (event instanceof AgentEvent.ControllersResolved resolved) {
-            search.onAddresses(resolved.addresses());
-        } else if (event instanceof AgentEvent.SwitchDone done) {
-            onSwitchDone(done.attempt());
-        } else if (event instanceof AgentEvent.SwitchFailed failed) {
-            roles.onFailed(failed.attempt(), failed.reason());
-        } else if (event instanceof AgentEvent.PermitRevoked revoked) {
-            onPermitRevoked(revoked.masterEpoch());
-        } else if (event instanceof AgentEvent.WritesPaused paused) {
-            handOver.onPaused(paused.number());
-        } else if (event instanceof AgentEvent.Prepared prepared) {
-            handOver.onPrepared(prepared);
-        } else if (event instanceof AgentEvent.IdentityStored) {
-            registration.onStored();
-        } else if (event instanceof AgentEvent.IdentityNotStored notStored) {
-            registration.onNotStored(notStored.reason());
-        } else if (event instanceof AgentEvent.StopRequested) {
-            shutdown.begin();
-        } else if (event instanceof AgentEvent.Started started) {
-            onStarted(started);
-        } else {
-            onPeerEvent(event);
-        }
-    }
-
-    private void onPeerEvent(AgentEvent event) {
-        if (event instanceof AgentEvent.PeerAsked asked) {
-            onPeerAsked(asked);
-        } else if (event instanceof AgentEvent.PeerAnswered answer) {
-            learn(answer.knownMasterEpoch(), "a peer");
-            peers.onAnswer(answer);
-            promises.onAnswer(answer);
-        } else if (event instanceof AgentEvent.PortProbed probed) {
-            masterWatch.onPortProbed(probed);
-        } else if (event instanceof AgentEvent.PeerSilent silent) {
-            peers.onSilent(silent.question());
-            promises.onSilent(silent.question());
-        } else {
-            throw new AssertionError("unhandled " + event);
+            case AgentEvent.ConnectionLost lost -> {
+                if (search.isCurrent(lost.connection())) {
+                    search.onLost(lost.reason());
+                    forgetRequests();
+                } else {
+                    search.onOtherLost(lost.connection());
+                }
+            }
+            case AgentEvent.ControllersResolved resolved -> search.onAddresses(resolved.addresses());
+            case AgentEvent.SwitchDone done -> onSwitchDone(done.attempt());
+            case AgentEvent.SwitchFailed failed -> roles.onFailed(failed.attempt(), failed.reason());
+            case AgentEvent.PermitRevoked revoked -> onPermitRevoked(revoked.masterEpoch());
+            case AgentEvent.WritesPaused paused -> handOver.onPaused(paused.number());
+            case AgentEvent.Prepared prepared -> handOver.onPrepared(prepared);
+            case AgentEvent.IdentityStored _ -> registration.onStored();
+            case AgentEvent.IdentityNotStored notStored -> registration.onNotStored(notStored.reason());
+            case AgentEvent.StopRequested _ -> shutdown.begin();
+            case AgentEvent.Started started -> onStarted(started);
+            case AgentEvent.PeerAsked asked -> onPeerAsked(asked);
+            case AgentEvent.PeerAnswered answer -> {
+                learn(answer.knownMasterEpoch(), "a peer");
+                peers.onAnswer(answer);
+                promises.onAnswer(answer);
+            }
+            case AgentEvent.PortProbed probed -> masterWatch.onPortProbed(probed);
+            case AgentEvent.PeerSilent silent -> {
+                peers.onSilent(silent.question());
+                promises.onSilent(silent.question());
+            }
         }
     }
 
@@ -280,20 +265,13 @@ public final class AgentCore {
         }
         search.onAnswered();
         ControllerAnswer answer = answered.answer();
-        if (answer instanceof ControllerAnswer.NotDone notDone) {
-            onNotDone(sent, notDone);
-        } else if (answer instanceof ControllerAnswer.Heartbeat heartbeat) {
-            onHeartbeatAnswered(sent, heartbeat);
-        } else if (answer instanceof ControllerAnswer.Group group) {
-            onGroup(sent, group.group());
-        } else if (answer instanceof ControllerAnswer.BrokerIdOffered offered) {
-            registration.onOffered(offered.brokerId());
-        } else if (answer instanceof ControllerAnswer.BrokerIdTaken) {
-            registration.onTaken();
-        } else if (answer instanceof ControllerAnswer.Members members) {
-            search.onMembers(members.addresses());
-        } else {
-            throw new AssertionError("unhandled " + answer);
+        switch (answer) {
+            case ControllerAnswer.NotDone notDone -> onNotDone(sent, notDone);
+            case ControllerAnswer.Heartbeat heartbeat -> onHeartbeatAnswered(sent, heartbeat);
+            case ControllerAnswer.Group group -> onGroup(sent, group.group());
+            case ControllerAnswer.BrokerIdOffered offered -> registration.onOffered(offered.brokerId());
+            case ControllerAnswer.BrokerIdTaken _ -> registration.onTaken();
+            case ControllerAnswer.Members members -> search.onMembers(members.addresses());
         }
     }
 

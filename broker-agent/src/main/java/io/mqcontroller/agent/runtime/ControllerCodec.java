@@ -104,46 +104,47 @@ public final class ControllerCodec {
 
     ClientFrame frame(long requestId, ControllerRequest request) {
         ClientFrame.Builder frame = ClientFrame.newBuilder().setRequestId(requestId);
-        if (request instanceof ControllerRequest.Heartbeat heartbeat) {
-            return frame.setHeartbeat(heartbeat(heartbeat)).build();
-        } else if (request instanceof ControllerRequest.NextBrokerId) {
-            return frame.setNextBrokerId(NextBrokerIdRequest.newBuilder().setGroup(group))
-                    .build();
-        } else if (request instanceof ControllerRequest.ApplyBrokerId apply) {
-            return frame.setApplyBrokerId(ApplyBrokerIdRequest.newBuilder()
-                            .setGroup(group)
-                            .setBrokerId(apply.brokerId())
-                            .setRegisterCheckCode(apply.checkCode()))
-                    .build();
-        } else if (request instanceof ControllerRequest.Register register) {
-            return frame.setRegister(RegisterRequest.newBuilder()
-                            .setGroup(group)
-                            .setBrokerId(register.brokerId())
-                            .setAddress(register.rejected() ? "" : register.address())
-                            .setRejectedAddress(register.rejected() ? register.address() : "")
-                            .setHaAddress(register.haAddress()))
-                    .build();
-        } else if (request instanceof ControllerRequest.AlterSyncStateSet alter) {
-            AlterSyncStateSetRequest.Builder change = AlterSyncStateSetRequest.newBuilder()
-                    .setGroup(group)
-                    .setBrokerId(alter.brokerId())
-                    .setMasterEpoch(alter.masterEpoch())
-                    .addAllNewSet(alter.newSet())
-                    .setKnownSetEpoch(alter.knownSetEpoch());
-            if (alter.electable().isPresent()) {
-                change.setElectable(message(alter.electable().get()));
+        return switch (request) {
+            case ControllerRequest.Heartbeat heartbeat ->
+                frame.setHeartbeat(heartbeat(heartbeat)).build();
+            case ControllerRequest.NextBrokerId _ ->
+                frame.setNextBrokerId(NextBrokerIdRequest.newBuilder().setGroup(group))
+                        .build();
+            case ControllerRequest.ApplyBrokerId apply ->
+                frame.setApplyBrokerId(ApplyBrokerIdRequest.newBuilder()
+                                .setGroup(group)
+                                .setBrokerId(apply.brokerId())
+                                .setRegisterCheckCode(apply.checkCode()))
+                        .build();
+            case ControllerRequest.Register register ->
+                frame.setRegister(RegisterRequest.newBuilder()
+                                .setGroup(group)
+                                .setBrokerId(register.brokerId())
+                                .setAddress(register.rejected() ? "" : register.address())
+                                .setRejectedAddress(register.rejected() ? register.address() : "")
+                                .setHaAddress(register.haAddress()))
+                        .build();
+            case ControllerRequest.AlterSyncStateSet alter -> {
+                AlterSyncStateSetRequest.Builder change = AlterSyncStateSetRequest.newBuilder()
+                        .setGroup(group)
+                        .setBrokerId(alter.brokerId())
+                        .setMasterEpoch(alter.masterEpoch())
+                        .addAllNewSet(alter.newSet())
+                        .setKnownSetEpoch(alter.knownSetEpoch());
+                if (alter.electable().isPresent()) {
+                    change.setElectable(message(alter.electable().get()));
+                }
+                yield frame.setAlterSyncStateSet(change).build();
             }
-            return frame.setAlterSyncStateSet(change).build();
-        } else if (request instanceof ControllerRequest.ElectMaster elect) {
-            return frame.setElectMaster(
-                            ElectMasterRequest.newBuilder().setGroup(group).setBrokerId(elect.brokerId()))
-                    .build();
-        } else if (request instanceof ControllerRequest.GetGroup) {
-            return frame.setGroup(GroupRequest.newBuilder().setGroup(group)).build();
-        } else if (request instanceof ControllerRequest.GetCluster) {
-            return frame.setCluster(ClusterRequest.getDefaultInstance()).build();
-        }
-        throw new AssertionError("unhandled " + request);
+            case ControllerRequest.ElectMaster elect ->
+                frame.setElectMaster(
+                                ElectMasterRequest.newBuilder().setGroup(group).setBrokerId(elect.brokerId()))
+                        .build();
+            case ControllerRequest.GetGroup _ ->
+                frame.setGroup(GroupRequest.newBuilder().setGroup(group)).build();
+            case ControllerRequest.GetCluster _ ->
+                frame.setCluster(ClusterRequest.getDefaultInstance()).build();
+        };
     }
 
     private static SlaveStatus.Builder status(ControllerRequest.SlaveStatus slave) {
@@ -178,8 +179,9 @@ public final class ControllerCodec {
                 .or(store::rejection)
                 .orElse("");
         status.setStoreRejection(truncated(rejection)).setDiskNearlyFull(store.diskNearlyFull());
-        replica.release().ifPresent(release -> status.setBrokerVersion(truncated(release.version()))
-                .setBrokerVersionWarning(truncated(release.warning())));
+        replica.release()
+                .ifPresent(release -> status.setBrokerVersion(truncated(release.version()))
+                        .setBrokerVersionWarning(truncated(release.warning())));
         KnownState.Builder known = known(heartbeat.known()).setWritesBlocked(heartbeat.writesBlocked());
         heartbeat.electable().ifPresent(offer -> known.setElectable(message(offer)));
         return HeartbeatRequest.newBuilder()
@@ -256,10 +258,12 @@ public final class ControllerCodec {
                 .setMode(health.replication().mode().text())
                 .setLink(health.replication().link().name().toLowerCase(Locale.ROOT))
                 .setProblem(truncated(health.replication().problem()));
-        health.failedChecks().stream().limit(MAX_FAILED_CHECKS).forEach(failure -> message.addFailedChecksBuilder()
-                .setBrokerId(failure.brokerId())
-                .setAddress(truncated(failure.address()))
-                .setReason(truncated(failure.reason())));
+        health.failedChecks().stream()
+                .limit(MAX_FAILED_CHECKS)
+                .forEach(failure -> message.addFailedChecksBuilder()
+                        .setBrokerId(failure.brokerId())
+                        .setAddress(truncated(failure.address()))
+                        .setReason(truncated(failure.reason())));
         addDeliveries(message, health.deliveries());
         return message;
     }
@@ -273,20 +277,26 @@ public final class ControllerCodec {
                 .setServed(pulls.acknowledged())
                 .setRejected(pulls.failed())
                 .setInvalid(pulls.invalid());
-        deliveries.overdue().ifPresent(ages -> message.setDeliveriesOverdue(ages.isProblem())
-                .getOverdueBuilder()
-                .setTimedMs(ages.timedMs())
-                .setDelayedMs(ages.delayedMs())
-                .setPoppedMs(ages.poppedMs())
-                .setTransactionalMs(ages.transactionalMs()));
-        deliveries.dropped().ifPresent(dropped -> message.getDroppedBuilder()
-                .setCount(dropped.count())
-                .setLast(truncated(dropped.last()))
-                .setLastWallMs(dropped.lastWallMs()));
-        deliveries.hold().ifPresent(held -> message.getRetentionHoldBuilder()
-                .setCause(truncated(held.cause()))
-                .setBytes(held.bytes())
-                .setUntilWallMs(held.untilWallMs()));
+        deliveries
+                .overdue()
+                .ifPresent(ages -> message.setDeliveriesOverdue(ages.isProblem())
+                        .getOverdueBuilder()
+                        .setTimedMs(ages.timedMs())
+                        .setDelayedMs(ages.delayedMs())
+                        .setPoppedMs(ages.poppedMs())
+                        .setTransactionalMs(ages.transactionalMs()));
+        deliveries
+                .dropped()
+                .ifPresent(dropped -> message.getDroppedBuilder()
+                        .setCount(dropped.count())
+                        .setLast(truncated(dropped.last()))
+                        .setLastWallMs(dropped.lastWallMs()));
+        deliveries
+                .hold()
+                .ifPresent(held -> message.getRetentionHoldBuilder()
+                        .setCause(truncated(held.cause()))
+                        .setBytes(held.bytes())
+                        .setUntilWallMs(held.untilWallMs()));
     }
 
     private static ConnectionCount.Builder message(ClientCensus.Connections connections) {
@@ -369,11 +379,12 @@ public final class ControllerCodec {
                 .setAwaitsLease(true)
                 .setStaysElectable(replica.staysElectable())
                 .setKeepsMembers(needsSlaves && replica.supportsKeptMembers());
-        replica.logExtent().ifPresent(log -> candidacy
-                .setMinOffset(log.minOffset())
-                .setDurableOffset(log.durableOffset())
-                .setBacklogOffset(log.backlogOffset())
-                .setTailKept(log.tailKept()));
+        replica.logExtent()
+                .ifPresent(log -> candidacy
+                        .setMinOffset(log.minOffset())
+                        .setDurableOffset(log.durableOffset())
+                        .setBacklogOffset(log.backlogOffset())
+                        .setTailKept(log.tailKept()));
         return candidacy;
     }
 

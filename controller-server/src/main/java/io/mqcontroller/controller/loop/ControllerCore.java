@@ -334,41 +334,29 @@ public final class ControllerCore {
     }
 
     private void on(ControllerEvent event) {
-        if (event instanceof ControllerEvent.Ask<?, ?> ask) {
-            onAsk(ask);
-        } else if (event instanceof ControllerEvent.HeartbeatReceived received) {
-            onHeartbeat(received.heartbeat());
-        } else if (event instanceof ControllerEvent.Committed committed) {
-            committedRecords.take(committed.entries());
-        } else if (event instanceof ControllerEvent.ProposalSettled settled) {
-            log.onSettled(settled.proposal(), settled.result());
-        } else if (event instanceof ControllerEvent.ReadSettled settled) {
-            log.onReadSettled(settled.read(), settled.result());
-        } else if (event instanceof ControllerEvent.ConnectionClosed closed) {
-            onConnectionClosed(closed.connection(), closed.givenUp());
-        } else if (event instanceof ControllerEvent.Relayed relayed) {
-            forwarding.take(relayed);
-        } else if (event instanceof ControllerEvent.Leading leading) {
-            onLeading(leading.term());
-        } else if (event instanceof ControllerEvent.Following following) {
-            onFollowing(following.term(), following.leader());
-        } else if (event instanceof ControllerEvent.BrokersWait wait) {
-            liveness.brokersWait(wait.now());
-        } else if (event instanceof ControllerEvent.PolicyChanged changed) {
-            elections.changePolicy(changed.policy());
-        } else if (event instanceof ControllerEvent.Capture capture) {
-            ReplicatedState captured = log.committed();
-            capture.answer().accept(out -> SnapshotCodec.write(captured, out));
-        } else if (event instanceof ControllerEvent.StateAt wanted) {
-            wanted.answer().accept(recentStates.upTo(wanted.index()));
-        } else if (event instanceof ControllerEvent.OverviewWanted wanted) {
-            wanted.answer().accept(new GroupReporter(log, liveness, lags, assessor, clock).overview());
-        } else if (event instanceof ControllerEvent.LivesWanted wanted) {
-            wanted.answer().accept(new GroupReporter(log, liveness, lags, assessor, clock).livesOf(wanted.groups()));
-        } else if (event instanceof ControllerEvent.Restore restore) {
-            onRestore(restore);
-        } else {
-            throw new AssertionError("unhandled " + event);
+        switch (event) {
+            case ControllerEvent.Ask<?, ?> ask -> onAsk(ask);
+            case ControllerEvent.HeartbeatReceived received -> onHeartbeat(received.heartbeat());
+            case ControllerEvent.Committed committed -> committedRecords.take(committed.entries());
+            case ControllerEvent.ProposalSettled settled -> log.onSettled(settled.proposal(), settled.result());
+            case ControllerEvent.ReadSettled settled -> log.onReadSettled(settled.read(), settled.result());
+            case ControllerEvent.ConnectionClosed closed -> onConnectionClosed(closed.connection(), closed.givenUp());
+            case ControllerEvent.Relayed relayed -> forwarding.take(relayed);
+            case ControllerEvent.Leading leading -> onLeading(leading.term());
+            case ControllerEvent.Following following -> onFollowing(following.term(), following.leader());
+            case ControllerEvent.BrokersWait wait -> liveness.brokersWait(wait.now());
+            case ControllerEvent.PolicyChanged changed -> elections.changePolicy(changed.policy());
+            case ControllerEvent.Capture capture -> {
+                ReplicatedState captured = log.committed();
+                capture.answer().accept(out -> SnapshotCodec.write(captured, out));
+            }
+            case ControllerEvent.StateAt wanted -> wanted.answer().accept(recentStates.upTo(wanted.index()));
+            case ControllerEvent.OverviewWanted wanted ->
+                wanted.answer().accept(new GroupReporter(log, liveness, lags, assessor, clock).overview());
+            case ControllerEvent.LivesWanted wanted ->
+                wanted.answer()
+                        .accept(new GroupReporter(log, liveness, lags, assessor, clock).livesOf(wanted.groups()));
+            case ControllerEvent.Restore restore -> onRestore(restore);
         }
     }
 

@@ -54,81 +54,80 @@ public final class RecordCodec {
 
     private static Record encode(MetadataRecord record) {
         Record.Builder builder = Record.newBuilder();
-        if (record instanceof MetadataRecord.SyncStateSetChanged r) {
-            builder.getSyncStateSetChangedBuilder()
-                    .setGroup(encode(r.group()))
-                    .addAllMembers(encode(r.syncStateSet().members()))
-                    .setEpoch(r.syncStateSet().epoch());
-        } else if (record instanceof MetadataRecord.MasterChanged r) {
-            builder.setMasterChanged(encodeMasterChanged(r));
-        } else if (record instanceof MetadataRecord.GroupCreated r) {
-            builder.getGroupCreatedBuilder()
-                    .setGroup(encode(r.group()))
-                    .setNextBrokerId(r.nextBrokerId())
-                    .setMasterEpoch(r.masterEpoch())
-                    .setSyncStateSetEpoch(r.syncStateSetEpoch());
-        } else if (record instanceof MetadataRecord.ReplicaAdded r) {
-            builder.getReplicaAddedBuilder()
-                    .setGroup(encode(r.group()))
-                    .setBrokerId(r.id().value())
-                    .setAddress(r.address())
-                    .setRegisterCheckCode(r.registerCheckCode())
-                    .setNextBrokerId(r.nextBrokerId())
-                    .setAgent(r.agent());
-        } else if (record instanceof MetadataRecord.ReplicaRegistered r) {
-            builder.getReplicaRegisteredBuilder()
-                    .setGroup(encode(r.group()))
-                    .setBrokerId(r.id().value())
-                    .setAddress(r.address())
-                    .setAgent(r.agent());
-        } else if (record instanceof MetadataRecord.ReplicasRemoved r) {
-            builder.getReplicasRemovedBuilder().setGroup(encode(r.group())).addAllBrokerIds(encode(r.ids()));
-        } else if (record instanceof MetadataRecord.GroupRemoved r) {
-            builder.getGroupRemovedBuilder()
-                    .setGroup(encode(r.group()))
-                    .setNextBrokerId(r.tombstone().nextBrokerId())
-                    .setMasterEpoch(r.tombstone().masterEpoch())
-                    .setSyncStateSetEpoch(r.tombstone().syncStateSetEpoch());
-        } else if (record instanceof MetadataRecord.ReplicaDrained r) {
-            builder.getReplicaDrainedBuilder()
-                    .setGroup(encode(r.group()))
-                    .setBrokerId(r.id().value())
-                    .setDrained(r.drained())
-                    .setAtWallMs(r.atWallMs());
-        } else if (record instanceof MetadataRecord.ReplicaLogParted r) {
-            builder.getReplicaLogPartedBuilder()
-                    .setGroup(encode(r.group()))
-                    .setBrokerId(r.id().value())
-                    .setParted(r.at().isPresent())
-                    .setAt(r.at().orElse(0));
-        } else if (record instanceof MetadataRecord.ReplicaLogMarked r) {
-            builder.getReplicaLogMarkedBuilder()
-                    .setGroup(encode(r.group()))
-                    .setBrokerId(r.id().value())
-                    .setMark(encode(r.mark()));
-        } else if (record instanceof MetadataRecord.PromotionChanged r) {
-            var changed = builder.getPromotionChangedBuilder().setGroup(encode(r.group()));
-            r.promotion().map(RecordCodec::encode).ifPresent(changed::setPromotion);
-        } else if (record instanceof MetadataRecord.WeakestAckRuleChanged r) {
-            builder.getWeakestAckRuleChangedBuilder()
-                    .setGroup(encode(r.group()))
-                    .setAllInSync(r.rule() == AckRule.ALL_IN_SYNC);
-        } else if (record instanceof MetadataRecord.LossesChanged r) {
-            builder.getLossesChangedBuilder().setGroup(encode(r.group())).addAllLosses(LossCodec.encodeAll(r.losses()));
-        } else if (record instanceof MetadataRecord.PauseChanged r) {
-            builder.setPauseChanged(encodePauseChanged(r.pause()).setGroup(encode(r.group())));
-        } else if (record instanceof MetadataRecord.GlobalPauseChanged r) {
-            builder.setPauseChanged(encodePauseChanged(r.pause()));
-        } else if (record instanceof MetadataRecord.CauseNoted r) {
-            builder.getCauseNotedBuilder()
-                    .setGroup(encode(r.group()))
-                    .setCause(r.cause().name());
-        } else if (record instanceof MetadataRecord.LifecycleChanged r) {
-            builder.setLifecycleChanged(encode(r.group(), r.lifecycle()));
-        } else if (record instanceof MetadataRecord.MasterLeaseChanged r) {
-            builder.getMasterLeaseChangedBuilder().setLeaseMs(r.leaseMs());
-        } else {
-            throw new AssertionError("unhandled " + record);
+        switch (record) {
+            case MetadataRecord.SyncStateSetChanged r ->
+                builder.getSyncStateSetChangedBuilder()
+                        .setGroup(encode(r.group()))
+                        .addAllMembers(encode(r.syncStateSet().members()))
+                        .setEpoch(r.syncStateSet().epoch());
+            case MetadataRecord.MasterChanged r -> builder.setMasterChanged(encodeMasterChanged(r));
+            case MetadataRecord.GroupCreated r ->
+                builder.getGroupCreatedBuilder()
+                        .setGroup(encode(r.group()))
+                        .setNextBrokerId(r.nextBrokerId())
+                        .setMasterEpoch(r.masterEpoch())
+                        .setSyncStateSetEpoch(r.syncStateSetEpoch());
+            case MetadataRecord.ReplicaAdded r ->
+                builder.getReplicaAddedBuilder()
+                        .setGroup(encode(r.group()))
+                        .setBrokerId(r.id().value())
+                        .setAddress(r.address())
+                        .setRegisterCheckCode(r.registerCheckCode())
+                        .setNextBrokerId(r.nextBrokerId())
+                        .setAgent(r.agent());
+            case MetadataRecord.ReplicaRegistered r ->
+                builder.getReplicaRegisteredBuilder()
+                        .setGroup(encode(r.group()))
+                        .setBrokerId(r.id().value())
+                        .setAddress(r.address())
+                        .setAgent(r.agent());
+            case MetadataRecord.ReplicasRemoved r ->
+                builder.getReplicasRemovedBuilder().setGroup(encode(r.group())).addAllBrokerIds(encode(r.ids()));
+            case MetadataRecord.GroupRemoved r ->
+                builder.getGroupRemovedBuilder()
+                        .setGroup(encode(r.group()))
+                        .setNextBrokerId(r.tombstone().nextBrokerId())
+                        .setMasterEpoch(r.tombstone().masterEpoch())
+                        .setSyncStateSetEpoch(r.tombstone().syncStateSetEpoch());
+            case MetadataRecord.ReplicaDrained r ->
+                builder.getReplicaDrainedBuilder()
+                        .setGroup(encode(r.group()))
+                        .setBrokerId(r.id().value())
+                        .setDrained(r.drained())
+                        .setAtWallMs(r.atWallMs());
+            case MetadataRecord.ReplicaLogParted r ->
+                builder.getReplicaLogPartedBuilder()
+                        .setGroup(encode(r.group()))
+                        .setBrokerId(r.id().value())
+                        .setParted(r.at().isPresent())
+                        .setAt(r.at().orElse(0));
+            case MetadataRecord.ReplicaLogMarked r ->
+                builder.getReplicaLogMarkedBuilder()
+                        .setGroup(encode(r.group()))
+                        .setBrokerId(r.id().value())
+                        .setMark(encode(r.mark()));
+            case MetadataRecord.PromotionChanged r -> {
+                var changed = builder.getPromotionChangedBuilder().setGroup(encode(r.group()));
+                r.promotion().map(RecordCodec::encode).ifPresent(changed::setPromotion);
+            }
+            case MetadataRecord.WeakestAckRuleChanged r ->
+                builder.getWeakestAckRuleChangedBuilder()
+                        .setGroup(encode(r.group()))
+                        .setAllInSync(r.rule() == AckRule.ALL_IN_SYNC);
+            case MetadataRecord.LossesChanged r ->
+                builder.getLossesChangedBuilder()
+                        .setGroup(encode(r.group()))
+                        .addAllLosses(LossCodec.encodeAll(r.losses()));
+            case MetadataRecord.PauseChanged r ->
+                builder.setPauseChanged(encodePauseChanged(r.pause()).setGroup(encode(r.group())));
+            case MetadataRecord.GlobalPauseChanged r -> builder.setPauseChanged(encodePauseChanged(r.pause()));
+            case MetadataRecord.CauseNoted r ->
+                builder.getCauseNotedBuilder()
+                        .setGroup(encode(r.group()))
+                        .setCause(r.cause().name());
+            case MetadataRecord.LifecycleChanged r -> builder.setLifecycleChanged(encode(r.group(), r.lifecycle()));
+            case MetadataRecord.MasterLeaseChanged r ->
+                builder.getMasterLeaseChangedBuilder().setLeaseMs(r.leaseMs());
         }
         return builder.build();
     }

@@ -84,30 +84,22 @@ public record ClusterMetadata(
      *     came from
      */
     public ClusterMetadata replay(MetadataRecord record) {
-        if (record instanceof MetadataRecord.GroupCreated created) {
-            return withCreated(created);
-        }
-        if (record instanceof MetadataRecord.GroupRemoved removed) {
-            return new ClusterMetadata(
-                    groups.without(removed.group()),
-                    tombstones.with(removed.group(), removed.tombstone()),
-                    masterLeaseMs,
-                    pause,
-                    lifecycles);
-        }
-        if (record instanceof MetadataRecord.MasterLeaseChanged changed) {
-            return new ClusterMetadata(groups, tombstones, changed.leaseMs(), pause, lifecycles);
-        }
-        if (record instanceof MetadataRecord.GlobalPauseChanged changed) {
-            return new ClusterMetadata(groups, tombstones, masterLeaseMs, changed.pause(), lifecycles);
-        }
-        if (record instanceof MetadataRecord.LifecycleChanged changed) {
-            return withLifecycle(changed.group(), changed.lifecycle());
-        }
-        if (record instanceof MetadataRecord.OfGroup ofGroup) {
-            return withChanged(ofGroup);
-        }
-        throw new AssertionError("unhandled " + record);
+        return switch (record) {
+            case MetadataRecord.GroupCreated created -> withCreated(created);
+            case MetadataRecord.GroupRemoved removed ->
+                new ClusterMetadata(
+                        groups.without(removed.group()),
+                        tombstones.with(removed.group(), removed.tombstone()),
+                        masterLeaseMs,
+                        pause,
+                        lifecycles);
+            case MetadataRecord.MasterLeaseChanged changed ->
+                new ClusterMetadata(groups, tombstones, changed.leaseMs(), pause, lifecycles);
+            case MetadataRecord.GlobalPauseChanged changed ->
+                new ClusterMetadata(groups, tombstones, masterLeaseMs, changed.pause(), lifecycles);
+            case MetadataRecord.LifecycleChanged changed -> withLifecycle(changed.group(), changed.lifecycle());
+            case MetadataRecord.OfGroup ofGroup -> withChanged(ofGroup);
+        };
     }
 
     private ClusterMetadata withLifecycle(GroupKey key, Lifecycle lifecycle) {
@@ -156,46 +148,23 @@ public record ClusterMetadata(
                 lifecycles);
     }
 
-    private static BrokerGroup changed(BrokerGroup group, MetadataRecord record) {
-        if (record instanceof MetadataRecord.SyncStateSetChanged changed) {
-            return group.replay(changed);
-        }
-        if (record instanceof MetadataRecord.MasterChanged changed) {
-            return group.replay(changed);
-        }
-        if (record instanceof MetadataRecord.ReplicaAdded added) {
-            return group.replay(added);
-        }
-        if (record instanceof MetadataRecord.ReplicaRegistered registered) {
-            return group.replay(registered);
-        }
-        if (record instanceof MetadataRecord.ReplicasRemoved removed) {
-            return group.replay(removed);
-        }
-        if (record instanceof MetadataRecord.ReplicaDrained drained) {
-            return group.replay(drained);
-        }
-        if (record instanceof MetadataRecord.ReplicaLogParted parted) {
-            return group.replay(parted);
-        }
-        if (record instanceof MetadataRecord.ReplicaLogMarked marked) {
-            return group.replay(marked);
-        }
-        if (record instanceof MetadataRecord.PromotionChanged changed) {
-            return group.replay(changed);
-        }
-        if (record instanceof MetadataRecord.LossesChanged changed) {
-            return group.with(changed.losses(), group.pause());
-        }
-        if (record instanceof MetadataRecord.PauseChanged changed) {
-            return group.with(group.losses(), changed.pause());
-        }
-        if (record instanceof MetadataRecord.CauseNoted) {
-            return group;
-        }
-        if (record instanceof MetadataRecord.WeakestAckRuleChanged changed) {
-            return group.replay(changed);
-        }
-        throw new AssertionError("unhandled " + record);
+    private static BrokerGroup changed(BrokerGroup group, MetadataRecord.OfGroup record) {
+        return switch (record) {
+            case MetadataRecord.SyncStateSetChanged changed -> group.replay(changed);
+            case MetadataRecord.MasterChanged changed -> group.replay(changed);
+            case MetadataRecord.ReplicaAdded added -> group.replay(added);
+            case MetadataRecord.ReplicaRegistered registered -> group.replay(registered);
+            case MetadataRecord.ReplicasRemoved removed -> group.replay(removed);
+            case MetadataRecord.ReplicaDrained drained -> group.replay(drained);
+            case MetadataRecord.ReplicaLogParted parted -> group.replay(parted);
+            case MetadataRecord.ReplicaLogMarked marked -> group.replay(marked);
+            case MetadataRecord.PromotionChanged changed -> group.replay(changed);
+            case MetadataRecord.LossesChanged changed -> group.with(changed.losses(), group.pause());
+            case MetadataRecord.PauseChanged changed -> group.with(group.losses(), changed.pause());
+            case MetadataRecord.CauseNoted _ -> group;
+            case MetadataRecord.WeakestAckRuleChanged changed -> group.replay(changed);
+            case MetadataRecord.GroupCreated _, MetadataRecord.GroupRemoved _, MetadataRecord.LifecycleChanged _ ->
+                throw new AssertionError("not a change within a group: " + record);
+        };
     }
 }

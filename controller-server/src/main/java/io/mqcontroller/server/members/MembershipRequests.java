@@ -115,20 +115,20 @@ public final class MembershipRequests {
     }
 
     private ServerFrame.Builder answerTo(MembershipResult result) {
-        if (result instanceof MembershipResult.Done) {
-            return members();
-        } else if (result instanceof MembershipResult.NotDone refused) {
-            return refused.reason() == MembershipRejection.NOT_LEADER
-                    ? Replies.notLeader()
-                    : Replies.failed(StatusCode.CHANGE_REFUSED, refused.reason() + ": " + meaningOf(refused.reason()));
-        } else if (result instanceof MembershipResult.NotAdmitted no) {
-            return Replies.failed(StatusCode.CHANGE_REFUSED, "NOT_ADMITTED: " + no.reason());
-        } else if (result instanceof MembershipResult.Unknown) {
-            return Replies.failed(
-                    StatusCode.UNKNOWN_OUTCOME,
-                    "leadership was lost before the change was committed; check the members with mqctl node list");
-        }
-        throw new AssertionError("unhandled " + result);
+        return switch (result) {
+            case MembershipResult.Done _ -> members();
+            case MembershipResult.NotDone refused ->
+                refused.reason() == MembershipRejection.NOT_LEADER
+                        ? Replies.notLeader()
+                        : Replies.failed(
+                                StatusCode.CHANGE_REFUSED, refused.reason() + ": " + meaningOf(refused.reason()));
+            case MembershipResult.NotAdmitted no ->
+                Replies.failed(StatusCode.CHANGE_REFUSED, "NOT_ADMITTED: " + no.reason());
+            case MembershipResult.Unknown _ ->
+                Replies.failed(
+                        StatusCode.UNKNOWN_OUTCOME,
+                        "leadership was lost before the change was committed; check the members with mqctl node list");
+        };
     }
 
     private static String meaningOf(MembershipRejection reason) {

@@ -13,21 +13,16 @@ public final class Replies {
 
     /** @param show puts the content of a reply that is done into the frame */
     public static <T> ServerFrame.Builder of(Reply<T> reply, BiConsumer<ServerFrame.Builder, T> show) {
-        if (reply instanceof Reply.Done<T> done) {
-            ServerFrame.Builder frame = ok();
-            show.accept(frame, done.value());
-            return frame;
-        }
-        if (reply instanceof Reply.Refused<T> refused) {
-            return failed(codeOf(refused.refusal()), refused.message());
-        }
-        if (reply instanceof Reply.NotLeader<T>) {
-            return notLeader();
-        }
-        if (reply instanceof Reply.Indeterminate<T> unknown) {
-            return failed(StatusCode.UNKNOWN_OUTCOME, unknown.message());
-        }
-        throw new AssertionError("unhandled " + reply);
+        return switch (reply) {
+            case Reply.Done<T> done -> {
+                ServerFrame.Builder frame = ok();
+                show.accept(frame, done.value());
+                yield frame;
+            }
+            case Reply.Refused<T> refused -> failed(codeOf(refused.refusal()), refused.message());
+            case Reply.NotLeader<T> _ -> notLeader();
+            case Reply.Indeterminate<T> unknown -> failed(StatusCode.UNKNOWN_OUTCOME, unknown.message());
+        };
     }
 
     /** The answer to a request that was served; the caller adds its content. */

@@ -223,19 +223,14 @@ final class RequestCodeRouter {
 
     private <T> Answer answerTo(
             int requestCode, Reply<T> reply, Function<T, Answer> whenDone, UnaryOperator<Answer> whenRefused) {
-        if (reply instanceof Reply.Done<T> done) {
-            return whenDone.apply(done.value());
-        }
-        if (reply instanceof Reply.Refused<T> refused) {
-            return whenRefused.apply(Answer.of(ResponseCode.of(requestCode, refused.refusal()), refused.message()));
-        }
-        if (reply instanceof Reply.NotLeader<T> notLeader) {
-            return Answer.of(ResponseCode.NOT_LEADER, notLeaderRemark(notLeader));
-        }
-        if (reply instanceof Reply.Indeterminate<T> indeterminate) {
-            return whenRefused.apply(Answer.of(ResponseCode.SYSTEM_ERROR, indeterminate.message()));
-        }
-        throw new AssertionError("unhandled " + reply);
+        return switch (reply) {
+            case Reply.Done<T> done -> whenDone.apply(done.value());
+            case Reply.Refused<T> refused ->
+                whenRefused.apply(Answer.of(ResponseCode.of(requestCode, refused.refusal()), refused.message()));
+            case Reply.NotLeader<T> notLeader -> Answer.of(ResponseCode.NOT_LEADER, notLeaderRemark(notLeader));
+            case Reply.Indeterminate<T> indeterminate ->
+                whenRefused.apply(Answer.of(ResponseCode.SYSTEM_ERROR, indeterminate.message()));
+        };
     }
 
     private String notLeaderRemark(Reply.NotLeader<?> notLeader) {

@@ -52,44 +52,33 @@ public final class MessageCodec {
 
     public static PeerFrame encode(Message message) {
         PeerFrame.Builder frame = PeerFrame.newBuilder();
-        if (message instanceof Message.AppendEntries append) {
-            frame.setAppendEntries(encodeAppend(append));
-        } else if (message instanceof Message.AppendReply reply) {
-            encodeAppendReply(reply, frame);
-        } else if (message instanceof Message.InstallSnapshot install) {
-            frame.setInstallSnapshot(encodeInstall(install));
-        } else if (message instanceof Message.InstallSnapshotReply reply) {
-            encodeInstallReply(reply, frame);
-        } else {
-            encodeElection(message, frame);
+        switch (message) {
+            case Message.AppendEntries append -> frame.setAppendEntries(encodeAppend(append));
+            case Message.AppendReply reply -> encodeAppendReply(reply, frame);
+            case Message.InstallSnapshot install -> frame.setInstallSnapshot(encodeInstall(install));
+            case Message.InstallSnapshotReply reply -> encodeInstallReply(reply, frame);
+            case Message.PreVote vote ->
+                frame.setPreVote(
+                        PreVote.newBuilder().setTerm(vote.term()).setLastEntry(EntryCodec.encode(vote.lastEntry())));
+            case Message.PreVoteReply reply ->
+                frame.setPreVoteReply(
+                        PreVoteReply.newBuilder().setTerm(reply.term()).setGranted(reply.granted()));
+            case Message.RequestVote vote ->
+                frame.setRequestVote(RequestVote.newBuilder()
+                        .setTerm(vote.term())
+                        .setLastEntry(EntryCodec.encode(vote.lastEntry()))
+                        .setLeadershipTransfer(vote.leadershipTransfer()));
+            case Message.VoteReply reply ->
+                frame.setVoteReply(VoteReply.newBuilder().setTerm(reply.term()).setGranted(reply.granted()));
+            case Message.TimeoutNow timeoutNow ->
+                frame.setTimeoutNow(TimeoutNow.newBuilder().setTerm(timeoutNow.term()));
+            case Message.RecoveryConfirmed confirmed ->
+                frame.setRecoveryConfirmed(RecoveryConfirmed.newBuilder()
+                        .setTerm(confirmed.term())
+                        .setRecoveryId(confirmed.recoveryId())
+                        .setThroughIndex(confirmed.throughIndex()));
         }
         return frame.build();
-    }
-
-    private static void encodeElection(Message message, PeerFrame.Builder frame) {
-        if (message instanceof Message.PreVote vote) {
-            frame.setPreVote(
-                    PreVote.newBuilder().setTerm(vote.term()).setLastEntry(EntryCodec.encode(vote.lastEntry())));
-        } else if (message instanceof Message.PreVoteReply reply) {
-            frame.setPreVoteReply(
-                    PreVoteReply.newBuilder().setTerm(reply.term()).setGranted(reply.granted()));
-        } else if (message instanceof Message.RequestVote vote) {
-            frame.setRequestVote(RequestVote.newBuilder()
-                    .setTerm(vote.term())
-                    .setLastEntry(EntryCodec.encode(vote.lastEntry()))
-                    .setLeadershipTransfer(vote.leadershipTransfer()));
-        } else if (message instanceof Message.VoteReply reply) {
-            frame.setVoteReply(VoteReply.newBuilder().setTerm(reply.term()).setGranted(reply.granted()));
-        } else if (message instanceof Message.TimeoutNow timeoutNow) {
-            frame.setTimeoutNow(TimeoutNow.newBuilder().setTerm(timeoutNow.term()));
-        } else if (message instanceof Message.RecoveryConfirmed confirmed) {
-            frame.setRecoveryConfirmed(RecoveryConfirmed.newBuilder()
-                    .setTerm(confirmed.term())
-                    .setRecoveryId(confirmed.recoveryId())
-                    .setThroughIndex(confirmed.throughIndex()));
-        } else {
-            throw new AssertionError("no frame for " + message);
-        }
     }
 
     private static AppendEntries encodeAppend(Message.AppendEntries append) {

@@ -74,22 +74,20 @@ final class Membership {
     }
 
     private Optional<MembershipRejection> reasonAgainst(MembershipChange change, Role.Leader leader) {
-        if (change instanceof MembershipChange.AddLearner add) {
-            return reasonNotToAdd(add.member().id());
-        } else if (change instanceof MembershipChange.Promote promote) {
-            return reasonNotToPromote(promote.learner(), leader);
-        } else if (change instanceof MembershipChange.Remove remove) {
-            return reasonNotToRemove(remove.member());
-        } else if (change instanceof MembershipChange.Replace replace) {
-            Configuration now = member.configuration();
-            if (now.isMember(replace.voter()) && !now.isVoter(replace.voter())) {
-                return Optional.of(MembershipRejection.NOT_A_VOTER);
-            } else if (!now.isMember(replace.voter())) {
-                return Optional.of(MembershipRejection.UNKNOWN_MEMBER);
+        return switch (change) {
+            case MembershipChange.AddLearner add -> reasonNotToAdd(add.member().id());
+            case MembershipChange.Promote promote -> reasonNotToPromote(promote.learner(), leader);
+            case MembershipChange.Remove remove -> reasonNotToRemove(remove.member());
+            case MembershipChange.Replace replace -> {
+                Configuration now = member.configuration();
+                if (now.isMember(replace.voter()) && !now.isVoter(replace.voter())) {
+                    yield Optional.of(MembershipRejection.NOT_A_VOTER);
+                } else if (!now.isMember(replace.voter())) {
+                    yield Optional.of(MembershipRejection.UNKNOWN_MEMBER);
+                }
+                yield reasonNotToPromote(replace.learner(), leader);
             }
-            return reasonNotToPromote(replace.learner(), leader);
-        }
-        throw new AssertionError("unhandled " + change);
+        };
     }
 
     private Optional<MembershipRejection> reasonNotToAdd(NodeId id) {
@@ -134,23 +132,21 @@ final class Membership {
 
     private Configuration firstStepOf(MembershipChange change) {
         Configuration now = member.configuration();
-        if (change instanceof MembershipChange.AddLearner add) {
-            return now.withLearner(add.member());
-        }
         SortedSet<NodeId> voters = new TreeSet<>(now.voters());
-        if (change instanceof MembershipChange.Promote promote) {
-            voters.add(promote.learner());
-        } else if (change instanceof MembershipChange.Remove remove) {
-            if (!voters.remove(remove.member())) {
-                return now.withoutLearner(remove.member());
+        return switch (change) {
+            case MembershipChange.AddLearner add -> now.withLearner(add.member());
+            case MembershipChange.Promote promote -> {
+                voters.add(promote.learner());
+                yield now.jointWith(voters);
             }
-        } else if (change instanceof MembershipChange.Replace replace) {
-            voters.remove(replace.voter());
-            voters.add(replace.learner());
-        } else {
-            throw new AssertionError("unhandled " + change);
-        }
-        return now.jointWith(voters);
+            case MembershipChange.Remove remove ->
+                voters.remove(remove.member()) ? now.jointWith(voters) : now.withoutLearner(remove.member());
+            case MembershipChange.Replace replace -> {
+                voters.remove(replace.voter());
+                voters.add(replace.learner());
+                yield now.jointWith(voters);
+            }
+        };
     }
 
     private void enter(Role.Leader leader, Configuration next) {

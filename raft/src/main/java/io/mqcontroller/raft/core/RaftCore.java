@@ -78,50 +78,32 @@ public final class RaftCore {
     }
 
     private void onEvent(Event event) {
-        if (event instanceof Event.Received received) {
-            onReceived(received.from(), received.message());
-        } else if (event instanceof Event.Proposed proposed) {
-            replication.onProposed(proposed);
-        } else if (event instanceof Event.ReadRequested read) {
-            reads.onReadRequested(read.readId());
-        } else if (event instanceof Event.Persisted persisted) {
-            onPersisted(persisted);
-        } else if (event instanceof Event.Tick) {
-            election.onTick();
-        } else if (event instanceof Event.PeerGone gone) {
-            election.onPeerGone(gone.peer());
-        } else if (event instanceof Event.TransferLeadership request) {
-            transfer.onRequested(request);
-        } else if (event instanceof Event.DiskFull || event instanceof Event.DiskHasRoom) {
-            member.diskHealth.onFull(event instanceof Event.DiskFull);
-        } else if (event instanceof Event.ChangeMembership request) {
-            membership.onRequested(request);
-        } else {
-            onSnapshotEvent(event);
-        }
-    }
-
-    private void onSnapshotEvent(Event event) {
-        if (event instanceof Event.SnapshotTaken taken) {
-            applier.onSnapshotTaken(taken.snapshot());
-        } else if (event instanceof Event.SnapshotFailed) {
-            applier.onSnapshotFailed();
-        } else if (event instanceof Event.SnapshotChunkRead read) {
-            if (member.role instanceof Role.Leader leader) {
-                snapshotSender.onChunkRead(leader, read);
+        switch (event) {
+            case Event.Received received -> onReceived(received.from(), received.message());
+            case Event.Proposed proposed -> replication.onProposed(proposed);
+            case Event.ReadRequested read -> reads.onReadRequested(read.readId());
+            case Event.Persisted persisted -> onPersisted(persisted);
+            case Event.Tick _ -> election.onTick();
+            case Event.PeerGone gone -> election.onPeerGone(gone.peer());
+            case Event.TransferLeadership request -> transfer.onRequested(request);
+            case Event.DiskFull _ -> member.diskHealth.onFull(true);
+            case Event.DiskHasRoom _ -> member.diskHealth.onFull(false);
+            case Event.ChangeMembership request -> membership.onRequested(request);
+            case Event.SnapshotTaken taken -> applier.onSnapshotTaken(taken.snapshot());
+            case Event.SnapshotFailed _ -> applier.onSnapshotFailed();
+            case Event.SnapshotChunkRead read -> {
+                if (member.role instanceof Role.Leader leader) {
+                    snapshotSender.onChunkRead(leader, read);
+                }
             }
-        } else if (event instanceof Event.SnapshotChunkUnavailable unavailable) {
-            if (member.role instanceof Role.Leader leader) {
-                snapshotSender.onChunkUnavailable(leader, unavailable);
+            case Event.SnapshotChunkUnavailable unavailable -> {
+                if (member.role instanceof Role.Leader leader) {
+                    snapshotSender.onChunkUnavailable(leader, unavailable);
+                }
             }
-        } else if (event instanceof Event.SnapshotChunkWritten written) {
-            snapshotReceiver.onChunkWritten(written);
-        } else if (event instanceof Event.SnapshotInstalled installed) {
-            snapshotReceiver.onInstalled(installed);
-        } else if (event instanceof Event.SnapshotRefused refused) {
-            snapshotReceiver.onRefused(refused);
-        } else {
-            throw new AssertionError("unhandled " + event);
+            case Event.SnapshotChunkWritten written -> snapshotReceiver.onChunkWritten(written);
+            case Event.SnapshotInstalled installed -> snapshotReceiver.onInstalled(installed);
+            case Event.SnapshotRefused refused -> snapshotReceiver.onRefused(refused);
         }
     }
 
@@ -180,32 +162,25 @@ public final class RaftCore {
     }
 
     private void onMessage(NodeId from, Message message) {
-        if (message instanceof Message.AppendEntries request) {
-            logReceiver.onAppendEntries(from, request);
-        } else if (message instanceof Message.AppendReply reply) {
-            if (member.role instanceof Role.Leader leader && isPossible(leader, from, reply)) {
-                replication.onAppendReply(leader, from, reply);
+        switch (message) {
+            case Message.AppendEntries request -> logReceiver.onAppendEntries(from, request);
+            case Message.AppendReply reply -> {
+                if (member.role instanceof Role.Leader leader && isPossible(leader, from, reply)) {
+                    replication.onAppendReply(leader, from, reply);
+                }
             }
-        } else if (message instanceof Message.PreVote request) {
-            election.onPreVote(from, request);
-        } else if (message instanceof Message.PreVoteReply reply) {
-            election.onPreVoteReply(from, reply);
-        } else if (message instanceof Message.RequestVote request) {
-            election.onRequestVote(from, request);
-        } else if (message instanceof Message.VoteReply reply) {
-            election.onVoteReply(from, reply);
-        } else if (message instanceof Message.TimeoutNow) {
-            election.onTimeoutNow(from);
-        } else if (message instanceof Message.RecoveryConfirmed confirmed) {
-            recovery.onConfirmed(from, confirmed);
-        } else if (message instanceof Message.InstallSnapshot request) {
-            snapshotReceiver.onInstallSnapshot(from, request);
-        } else if (message instanceof Message.InstallSnapshotReply reply) {
-            if (member.role instanceof Role.Leader leader && isPossible(leader, from, reply)) {
-                snapshotSender.onReply(leader, from, reply);
+            case Message.PreVote request -> election.onPreVote(from, request);
+            case Message.PreVoteReply reply -> election.onPreVoteReply(from, reply);
+            case Message.RequestVote request -> election.onRequestVote(from, request);
+            case Message.VoteReply reply -> election.onVoteReply(from, reply);
+            case Message.TimeoutNow _ -> election.onTimeoutNow(from);
+            case Message.RecoveryConfirmed confirmed -> recovery.onConfirmed(from, confirmed);
+            case Message.InstallSnapshot request -> snapshotReceiver.onInstallSnapshot(from, request);
+            case Message.InstallSnapshotReply reply -> {
+                if (member.role instanceof Role.Leader leader && isPossible(leader, from, reply)) {
+                    snapshotSender.onReply(leader, from, reply);
+                }
             }
-        } else {
-            throw new AssertionError("unhandled " + message);
         }
     }
 

@@ -129,24 +129,20 @@ final class RaftLoop implements Runnable, Effect.Executor {
     }
 
     private void takeIn(Input input, List<Event> events) {
-        if (input instanceof Input.Happened happened) {
-            events.add(happened.event());
-        } else if (input instanceof Input.FromPeer message) {
-            if (!(message.message() instanceof Message.AppendEntries append
-                    && !append.entries().isEmpty()
-                    && machine.isBehind())) {
-                events.add(new Event.Received(message.from(), message.message()));
+        switch (input) {
+            case Input.Happened happened -> events.add(happened.event());
+            case Input.FromPeer message -> {
+                if (!(message.message() instanceof Message.AppendEntries append
+                        && !append.entries().isEmpty()
+                        && machine.isBehind())) {
+                    events.add(new Event.Received(message.from(), message.message()));
+                }
             }
-        } else if (input instanceof Input.Proposal proposal) {
-            takeInProposal(proposal, events);
-        } else if (input instanceof Input.Read read) {
-            reads.add(read.callback());
-        } else if (input instanceof Input.Transfer transfer) {
-            takeInTransfer(transfer, events);
-        } else if (input instanceof Input.Change change) {
-            events.add(new Event.ChangeMembership(membership.add(change.done()), change.change()));
-        } else {
-            throw new AssertionError("unhandled " + input);
+            case Input.Proposal proposal -> takeInProposal(proposal, events);
+            case Input.Read read -> reads.add(read.callback());
+            case Input.Transfer transfer -> takeInTransfer(transfer, events);
+            case Input.Change change ->
+                events.add(new Event.ChangeMembership(membership.add(change.done()), change.change()));
         }
     }
 
@@ -193,14 +189,14 @@ final class RaftLoop implements Runnable, Effect.Executor {
         transfers.endAll();
         membership.endAllAsUnknown();
         for (Input input : left) {
-            if (input instanceof Input.Proposal proposal) {
-                proposal.callback().accept(new ProposalResult.Unknown());
-            } else if (input instanceof Input.Read read) {
-                read.callback().accept(new ReadResult.NotLeader(Optional.empty()));
-            } else if (input instanceof Input.Transfer transfer) {
-                transfer.done().complete(false);
-            } else if (input instanceof Input.Change change) {
-                change.done().complete(new MembershipResult.Unknown());
+            switch (input) {
+                case Input.Proposal proposal -> proposal.callback().accept(new ProposalResult.Unknown());
+                case Input.Read read -> read.callback().accept(new ReadResult.NotLeader(Optional.empty()));
+                case Input.Transfer transfer -> transfer.done().complete(false);
+                case Input.Change change -> change.done().complete(new MembershipResult.Unknown());
+                case Input.Happened _, Input.FromPeer _ -> {
+                    // Nobody waits for these.
+                }
             }
         }
     }

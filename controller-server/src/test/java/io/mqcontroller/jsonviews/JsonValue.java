@@ -1,38 +1,40 @@
 package io.mqcontroller.jsonviews;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.json.JsonFactory;
 
 /** Holds parsed JSON. A number keeps its text, so that 12 and 12.0 differ. */
 record JsonValue(String type, String text, Map<String, JsonValue> fields, List<JsonValue> elements) {
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .build();
 
     /** Parses a sequence of documents. */
     static List<JsonValue> parse(String json) {
         List<JsonValue> documents = new ArrayList<>();
-        try (JsonParser parser = JSON.createParser(json)) {
-            parser.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
+        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), json)) {
             while (parser.nextToken() != null) {
                 documents.add(read(parser));
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException("invalid JSON: " + json, e);
+        } catch (JacksonException e) {
+            throw new IllegalArgumentException("invalid JSON: " + json, e);
         }
         return documents;
     }
 
-    private static JsonValue read(JsonParser parser) throws IOException {
+    private static JsonValue read(JsonParser parser) {
         JsonValue value = new JsonValue(
-                typeOf(parser.currentToken()), parser.getText(), new LinkedHashMap<>(), new ArrayList<>());
+                typeOf(parser.currentToken()), parser.getString(), new LinkedHashMap<>(), new ArrayList<>());
         if (parser.isExpectedStartObjectToken()) {
-            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+            for (String name = parser.nextName(); name != null; name = parser.nextName()) {
                 parser.nextToken();
                 value.fields.put(name, read(parser));
             }

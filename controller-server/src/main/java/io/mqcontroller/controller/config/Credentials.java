@@ -1,13 +1,14 @@
 package io.mqcontroller.controller.config;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.mqcontroller.proto.config.Secrets;
-import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 /** The name by which somebody signs, and the secret that goes with it. */
 public record Credentials(String name, String secret) {
@@ -40,18 +41,18 @@ public record Credentials(String name, String secret) {
 
     private static Map<String, String> members(String text) {
         Map<String, String> members = new TreeMap<>();
-        try (JsonParser json = JSON.createParser(text)) {
+        try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), text)) {
             if (json.nextToken() != JsonToken.START_OBJECT) {
                 return Map.of();
             }
-            while (json.nextToken() == JsonToken.FIELD_NAME) {
+            while (json.nextToken() == JsonToken.PROPERTY_NAME) {
                 String name = json.currentName();
                 if (json.nextToken() != JsonToken.VALUE_STRING) {
                     return Map.of();
                 }
-                members.put(name, json.getText());
+                members.put(name, json.getString());
             }
-        } catch (IOException notJson) {
+        } catch (JacksonException notJson) {
             return Map.of();
         }
         return members;

@@ -1,9 +1,5 @@
 package io.mqcontroller.mqctl.admin;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.mqcontroller.mqctl.report.JsonText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +9,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
 
 /** Holds an object of RocketMQ's JSON with all its members, so that a copy keeps those that this release does not know. */
 public record JsonObject(Map<String, Object> members) {
@@ -20,20 +22,22 @@ public record JsonObject(Map<String, Object> members) {
 
     /** RocketMQ does not quote numeric keys. */
     private static final JsonFactory JSON = JsonFactory.builder()
-            .enable(JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES)
+            .enable(JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES)
             .build();
 
     /** Reads the object, or the objects of an array. */
     static List<JsonObject> parse(byte[] text) throws IOException {
-        try (JsonParser json = JSON.createParser(text)) {
+        try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), text)) {
             return json.nextToken() == null ? List.of() : objectsIn(read(json));
+        } catch (JacksonException e) {
+            throw new IOException(e.getMessage(), e);
         }
     }
 
-    private static Object read(JsonParser json) throws IOException {
+    private static Object read(JsonParser json) {
         if (json.isExpectedStartObjectToken()) {
             Map<String, Object> members = new TreeMap<>();
-            for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+            for (String name = json.nextName(); name != null; name = json.nextName()) {
                 if (json.nextToken() != JsonToken.VALUE_NULL) {
                     members.put(name, read(json));
                 }
@@ -48,7 +52,7 @@ public record JsonObject(Map<String, Object> members) {
         } else if (json.currentToken().isNumeric()) {
             return json.getNumberValue();
         }
-        return json.currentToken().isBoolean() ? json.getBooleanValue() : json.getText();
+        return json.currentToken().isBoolean() ? json.getBooleanValue() : json.getString();
     }
 
     @SuppressWarnings("unchecked") // All keys are strings.

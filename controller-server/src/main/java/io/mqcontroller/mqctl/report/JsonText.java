@@ -1,29 +1,32 @@
 package io.mqcontroller.mqctl.report;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import io.mqcontroller.wire.json.JsonTree;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.Map;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.PrettyPrinter;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
 
 /** Writes the fields of a report as JSON. */
 public final class JsonText {
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON =
+            JsonFactory.builderWithJackson2Defaults().build();
+    private static final ObjectWriteContext INDENTED = new ObjectWriteContext.Base() {
+        @Override
+        public PrettyPrinter getPrettyPrinter() {
+            return new DefaultPrettyPrinter().withArrayIndenter(DefaultIndenter.SYSTEM_LINEFEED_INSTANCE);
+        }
+    };
 
     private JsonText() {}
 
     public static String of(Map<String, Object> fields) {
         StringWriter text = new StringWriter();
-        DefaultPrettyPrinter pretty = new DefaultPrettyPrinter();
-        pretty.indentArraysWith(DefaultIndenter.SYSTEM_LINEFEED_INSTANCE);
-        try (JsonGenerator json = JSON.createGenerator(text).setPrettyPrinter(pretty)) {
+        try (JsonGenerator json = JSON.createGenerator(INDENTED, text)) {
             JsonTree.write(json, fields);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException("writing to memory", impossible);
         }
         return text.append('\n').toString();
     }

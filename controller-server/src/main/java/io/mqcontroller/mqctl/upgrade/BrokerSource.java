@@ -1,8 +1,5 @@
 package io.mqcontroller.mqctl.upgrade;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.mqcontroller.controller.config.RocketMqKeys;
 import io.mqcontroller.proto.config.BrokerConf;
 import io.mqcontroller.proto.config.StoreFiles;
@@ -24,6 +21,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeSet;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 /** Collects {@link BrokerFacts} from a configuration file, a store folder, or a running broker. */
 public final class BrokerSource {
@@ -134,7 +136,7 @@ public final class BrokerSource {
                     Double.parseDouble(now.getOrDefault("commitLogDiskRatio", "-1")),
                     -1,
                     Optional.empty());
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IOException | JacksonException | IllegalArgumentException e) {
             throw new CallException(
                     ExitCode.UNAVAILABLE,
                     "cannot read the status of broker " + name + ": " + e.getMessage()
@@ -151,12 +153,12 @@ public final class BrokerSource {
     }
 
     /** The texts of {@code {"table": {"name": "text", ...}}}. */
-    private static Map<String, String> table(byte[] json) throws IOException {
+    private static Map<String, String> table(byte[] json) {
         Map<String, String> table = new HashMap<>();
-        try (JsonParser parser = new JsonFactory().createParser(json)) {
+        try (JsonParser parser = new JsonFactory().createParser(ObjectReadContext.empty(), json)) {
             while (parser.nextToken() != null) {
                 if (parser.currentToken() == JsonToken.VALUE_STRING) {
-                    table.put(parser.currentName(), parser.getText());
+                    table.put(parser.currentName(), parser.getString());
                 }
             }
         }

@@ -120,7 +120,7 @@ final class ConsoleCalls {
     static Answer said(int status, String message) {
         return json(status, json -> {
             json.writeStartObject();
-            json.writeStringField("message", message);
+            json.writeStringProperty("message", message);
             json.writeEndObject();
         });
     }

@@ -1,13 +1,12 @@
 package io.mqcontroller.server.console;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.mqcontroller.controller.api.GroupsOverview.Life;
 import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.controller.state.BrokerId;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import tools.jackson.core.JsonGenerator;
 
 /** Writes what has happened to a group as JSON. A point of a lag is an array: time, milliseconds, bytes; -1 is not known. */
 final class GroupHistoryJson {
@@ -19,7 +18,7 @@ final class GroupHistoryJson {
             List<SendHistory.Rates> sends) {
         return ConsoleJson.bytes(json -> {
             json.writeStartObject();
-            json.writeArrayFieldStart("events");
+            json.writeArrayPropertyStart("events");
             for (EventHistory.Seen event : events) {
                 RowJson.write(json, event);
             }
@@ -27,7 +26,7 @@ final class GroupHistoryJson {
             if (!sends.isEmpty()) {
                 write(json, sends);
             }
-            json.writeArrayFieldStart("lags");
+            json.writeArrayPropertyStart("lags");
             for (Map.Entry<BrokerId, List<LagHistory.Point>> of : lags.entrySet()) {
                 write(json, of.getKey(), of.getValue());
             }
@@ -37,8 +36,8 @@ final class GroupHistoryJson {
     }
 
     /** A point is an array: time, acknowledged and failed sends per second. */
-    private static void write(JsonGenerator json, List<SendHistory.Rates> sends) throws IOException {
-        json.writeArrayFieldStart("sends");
+    private static void write(JsonGenerator json, List<SendHistory.Rates> sends) {
+        json.writeArrayPropertyStart("sends");
         for (SendHistory.Rates rates : sends) {
             json.writeStartArray();
             json.writeNumber(rates.atWallMs());
@@ -49,10 +48,10 @@ final class GroupHistoryJson {
         json.writeEndArray();
     }
 
-    private static void write(JsonGenerator json, BrokerId id, List<LagHistory.Point> points) throws IOException {
+    private static void write(JsonGenerator json, BrokerId id, List<LagHistory.Point> points) {
         json.writeStartObject();
-        json.writeNumberField("id", id.value());
-        json.writeArrayFieldStart("points");
+        json.writeNumberProperty("id", id.value());
+        json.writeArrayPropertyStart("points");
         for (LagHistory.Point point : points) {
             Life life = point.life();
             json.writeStartArray();

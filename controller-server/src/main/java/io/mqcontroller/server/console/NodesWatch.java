@@ -1,17 +1,16 @@
 package io.mqcontroller.server.console;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.core.RaftStatus;
 import io.mqcontroller.raft.core.RaftStatus.FollowerStatus;
 import io.mqcontroller.raft.core.RoleName;
 import io.mqcontroller.server.http.HealthCheck;
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.core.JsonGenerator;
 
 /** Watches the other controllers and writes their state as JSON for the console. Owned by the console's thread. */
 final class NodesWatch {
@@ -62,28 +61,28 @@ final class NodesWatch {
         return ConsoleJson.text(json -> write(json, nowNanos));
     }
 
-    private void write(JsonGenerator json, long nowNanos) throws IOException {
+    private void write(JsonGenerator json, long nowNanos) {
         RaftStatus status = sources.raft().get();
         json.writeStartObject();
-        json.writeStringField("cluster", sources.cluster());
-        json.writeStringField("version", sources.version());
-        json.writeStringField("self", status.self().value());
-        json.writeBooleanField("leading", status.role() == RoleName.LEADER && status.ready());
-        json.writeBooleanField("knowsBrokers", brokersKnown);
-        json.writeStringField("leader", status.leader().map(NodeId::value).orElse(""));
-        json.writeStringField("leaderUrl", sources.others().leaderUrl());
-        json.writeNumberField("term", status.term());
-        json.writeNumberField("appliedIndex", status.appliedIndex());
-        json.writeNumberField("snapshotIndex", status.snapshot().index());
-        json.writeArrayFieldStart("failedChecks");
+        json.writeStringProperty("cluster", sources.cluster());
+        json.writeStringProperty("version", sources.version());
+        json.writeStringProperty("self", status.self().value());
+        json.writeBooleanProperty("leading", status.role() == RoleName.LEADER && status.ready());
+        json.writeBooleanProperty("knowsBrokers", brokersKnown);
+        json.writeStringProperty("leader", status.leader().map(NodeId::value).orElse(""));
+        json.writeStringProperty("leaderUrl", sources.others().leaderUrl());
+        json.writeNumberProperty("term", status.term());
+        json.writeNumberProperty("appliedIndex", status.appliedIndex());
+        json.writeNumberProperty("snapshotIndex", status.snapshot().index());
+        json.writeArrayPropertyStart("failedChecks");
         for (Map.Entry<String, String> failed : failedChecks.entrySet()) {
             json.writeStartObject();
-            json.writeStringField("name", failed.getKey());
-            json.writeStringField("message", failed.getValue());
+            json.writeStringProperty("name", failed.getKey());
+            json.writeStringProperty("message", failed.getValue());
             json.writeEndObject();
         }
         json.writeEndArray();
-        json.writeArrayFieldStart("nodes");
+        json.writeArrayPropertyStart("nodes");
         SortedMap<NodeId, String> addresses = sources.addresses().get();
         Map<NodeId, Boolean> answering =
                 status.role() == RoleName.LEADER ? Map.of() : sources.others().answering();
@@ -100,25 +99,24 @@ final class NodesWatch {
             NodeId id,
             String address,
             Map<NodeId, Boolean> answering,
-            long nowNanos)
-            throws IOException {
+            long nowNanos) {
         json.writeStartObject();
-        json.writeStringField("id", id.value());
-        json.writeStringField("address", address);
-        json.writeBooleanField("voter", status.configuration().isVoter(id));
+        json.writeStringProperty("id", id.value());
+        json.writeStringProperty("address", address);
+        json.writeBooleanProperty("voter", status.configuration().isVoter(id));
         boolean leads = status.leader().filter(id::equals).isPresent();
-        json.writeStringField("role", leads ? "leader" : "follower");
+        json.writeStringProperty("role", leads ? "leader" : "follower");
         if (id.equals(status.self())) {
-            json.writeNumberField("lag", status.commitIndex() - status.appliedIndex());
-            json.writeBooleanField("answers", true);
+            json.writeNumberProperty("lag", status.commitIndex() - status.appliedIndex());
+            json.writeBooleanProperty("answers", true);
         } else if (answering.containsKey(id)) {
-            json.writeBooleanField("answers", answering.get(id));
+            json.writeBooleanProperty("answers", answering.get(id));
         } else {
             for (FollowerStatus follower : status.followers()) {
                 if (follower.id().equals(id)) {
-                    json.writeNumberField("lag", Math.max(0, status.commitIndex() - follower.matchIndex()));
-                    json.writeBooleanField("answers", answers(follower, nowNanos));
-                    json.writeBooleanField("receivingSnapshot", follower.receivingSnapshot());
+                    json.writeNumberProperty("lag", Math.max(0, status.commitIndex() - follower.matchIndex()));
+                    json.writeBooleanProperty("answers", answers(follower, nowNanos));
+                    json.writeBooleanProperty("receivingSnapshot", follower.receivingSnapshot());
                 }
             }
         }

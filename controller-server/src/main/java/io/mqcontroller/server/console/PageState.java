@@ -24,22 +24,22 @@ record PageState(String cursor, byte[] gzipped) {
             Collection<Sample> samples) {
         return new PageState(cursor, gzip(ConsoleJson.bytes(json -> {
             json.writeStartObject();
-            json.writeStringField("cursor", cursor);
-            json.writeFieldName("nodes");
+            json.writeStringProperty("cursor", cursor);
+            json.writeName("nodes");
             json.writeRawValue(nodes);
-            json.writeFieldName("problems");
+            json.writeName("problems");
             json.writeRawValue(problems);
-            json.writeArrayFieldStart("groups");
+            json.writeArrayPropertyStart("groups");
             for (GroupRow row : rows) {
                 RowJson.write(json, row);
             }
             json.writeEndArray();
-            json.writeArrayFieldStart("history");
+            json.writeArrayPropertyStart("history");
             for (EventHistory.Seen event : events) {
                 RowJson.write(json, event);
             }
             json.writeEndArray();
-            json.writeArrayFieldStart("samples");
+            json.writeArrayPropertyStart("samples");
             for (Sample sample : samples) {
                 RowJson.write(json, sample);
             }
@@ -52,12 +52,12 @@ record PageState(String cursor, byte[] gzipped) {
     static String ofChange(List<GroupRow> changed, List<GroupKey> removed) {
         return ConsoleJson.text(json -> {
             json.writeStartObject();
-            json.writeArrayFieldStart("changed");
+            json.writeArrayPropertyStart("changed");
             for (GroupRow row : changed) {
                 RowJson.write(json, row);
             }
             json.writeEndArray();
-            json.writeArrayFieldStart("removed");
+            json.writeArrayPropertyStart("removed");
             for (GroupKey key : removed) {
                 json.writeStartObject();
                 RowJson.writeKey(json, key);

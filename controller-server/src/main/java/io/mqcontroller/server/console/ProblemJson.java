@@ -1,6 +1,5 @@
 package io.mqcontroller.server.console;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.mqcontroller.controller.reports.ProblemReport;
 import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.proto.controller.GroupProblem;
@@ -8,9 +7,9 @@ import io.mqcontroller.proto.controller.GroupProblems;
 import io.mqcontroller.proto.controller.MentionedReplica;
 import io.mqcontroller.wire.json.JsonTree;
 import io.mqcontroller.wire.json.JsonView;
-import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.core.JsonGenerator;
 
 /** Writes what is wrong with groups as JSON. Codes are stable, texts are not. */
 final class ProblemJson {
@@ -40,13 +39,13 @@ final class ProblemJson {
     }
 
     /** A problem in short. */
-    static void write(JsonGenerator json, ProblemReport.Noted noted) throws IOException {
+    static void write(JsonGenerator json, ProblemReport.Noted noted) {
         json.writeStartObject();
-        json.writeStringField("code", noted.reason().name());
-        json.writeStringField("severity", noted.severity().code());
-        json.writeNumberField("since", noted.sinceWallMs());
-        json.writeStringField("effect", noted.reason().effect().name());
-        json.writeStringField("state", noted.reason().console().code());
+        json.writeStringProperty("code", noted.reason().name());
+        json.writeStringProperty("severity", noted.severity().code());
+        json.writeNumberProperty("since", noted.sinceWallMs());
+        json.writeStringProperty("effect", noted.reason().effect().name());
+        json.writeStringProperty("state", noted.reason().console().code());
         json.writeEndObject();
     }
 }

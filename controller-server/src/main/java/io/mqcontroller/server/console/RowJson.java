@@ -1,6 +1,5 @@
 package io.mqcontroller.server.console;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.mqcontroller.controller.api.GroupsOverview.Life;
 import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.controller.history.HistoryEvent;
@@ -16,11 +15,11 @@ import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.server.messages.EventAnswers;
 import io.mqcontroller.wire.json.JsonTree;
 import io.mqcontroller.wire.json.JsonView;
-import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.core.JsonGenerator;
 
 /** Writes groups, events and samples as JSON. Ids are numbers, absent values are null, times are milliseconds. */
 final class RowJson {
@@ -46,23 +45,23 @@ final class RowJson {
 
     private RowJson() {}
 
-    static void write(JsonGenerator json, GroupRow row) throws IOException {
+    static void write(JsonGenerator json, GroupRow row) {
         BrokerGroup group = row.group();
         json.writeStartObject();
         writeKey(json, group.key());
         writeId(json, "master", group.master());
-        json.writeNumberField("masterEpoch", group.masterEpoch());
+        json.writeNumberProperty("masterEpoch", group.masterEpoch());
         writeIds(json, "syncStateSet", group.syncStateSet().members());
-        json.writeNumberField("syncStateSetEpoch", group.syncStateSet().epoch());
-        json.writeBooleanField("everElected", group.everElected());
-        json.writeArrayFieldStart("replicas");
+        json.writeNumberProperty("syncStateSetEpoch", group.syncStateSet().epoch());
+        json.writeBooleanProperty("everElected", group.everElected());
+        json.writeArrayPropertyStart("replicas");
         for (Replica replica : group.replicas().values()) {
             json.writeStartObject();
-            json.writeNumberField("id", replica.id().value());
-            json.writeStringField("address", replica.address());
-            json.writeBooleanField("agent", replica.agent());
+            json.writeNumberProperty("id", replica.id().value());
+            json.writeStringProperty("address", replica.address());
+            json.writeBooleanProperty("agent", replica.agent());
             if (replica.drained()) {
-                json.writeBooleanField("drained", true);
+                json.writeBooleanProperty("drained", true);
             }
             write(json, row.lives().get(replica.id()));
             json.writeEndObject();
@@ -72,26 +71,26 @@ final class RowJson {
             writeLost(json, group.losses().stream().filter(MessageLoss::isOpen).toList());
         }
         if (group.pause().isPresent()) {
-            json.writeFieldName("pause");
+            json.writeName("pause");
             JsonTree.write(json, fields(group.pause().get()));
         }
         if (row.phase() != Lifecycle.Phase.SERVING) {
-            json.writeStringField("phase", row.phase().code());
+            json.writeStringProperty("phase", row.phase().code());
         }
         if (row.problem().isPresent()) {
-            json.writeFieldName("problem");
+            json.writeName("problem");
             ProblemJson.write(json, row.problem().get());
         }
         json.writeEndObject();
     }
 
     /** Sums up open losses. The number of messages is left out unless each loss is counted. */
-    private static void writeLost(JsonGenerator json, List<MessageLoss> open) throws IOException {
-        json.writeObjectFieldStart("lost");
-        json.writeNumberField(
+    private static void writeLost(JsonGenerator json, List<MessageLoss> open) {
+        json.writeObjectPropertyStart("lost");
+        json.writeNumberProperty(
                 "since", open.stream().mapToLong(MessageLoss::atWallMs).min().orElseThrow());
         if (open.stream().allMatch(loss -> loss.lostMessages() > 0)) {
-            json.writeNumberField(
+            json.writeNumberProperty(
                     "messages",
                     open.stream().mapToLong(MessageLoss::lostMessages).sum());
         }
@@ -102,43 +101,43 @@ final class RowJson {
         return PAUSE.fields(StateMessages.of(pause));
     }
 
-    private static void write(JsonGenerator json, Life life) throws IOException {
+    private static void write(JsonGenerator json, Life life) {
         if (life == null) {
-            json.writeNullField("alive");
+            json.writeNullProperty("alive");
             return;
         }
-        json.writeBooleanField("alive", life.alive());
+        json.writeBooleanProperty("alive", life.alive());
         if (life.lagMs() > 0) {
-            json.writeNumberField("lagMs", life.lagMs());
+            json.writeNumberProperty("lagMs", life.lagMs());
         }
         if (life.lagBytes() > 0) {
-            json.writeNumberField("lagBytes", life.lagBytes());
+            json.writeNumberProperty("lagBytes", life.lagBytes());
         }
         if (life.lagBytes() < 0) {
-            json.writeBooleanField("lagUnknown", true);
+            json.writeBooleanProperty("lagUnknown", true);
         }
         if (life.takeover().noFailover()) {
-            json.writeBooleanField("noFailover", true);
+            json.writeBooleanProperty("noFailover", true);
         }
         if (life.takeover().noSwitchover()) {
-            json.writeBooleanField("noSwitchover", true);
+            json.writeBooleanProperty("noSwitchover", true);
         }
         if (life.takeover().minInSyncReplicas() > 1) {
-            json.writeNumberField("minInSyncReplicas", life.takeover().minInSyncReplicas());
+            json.writeNumberProperty("minInSyncReplicas", life.takeover().minInSyncReplicas());
         }
         if (!life.zone().isEmpty()) {
-            json.writeStringField("zone", life.zone());
+            json.writeStringProperty("zone", life.zone());
         }
     }
 
-    static void write(JsonGenerator json, EventHistory.Seen seen) throws IOException {
+    static void write(JsonGenerator json, EventHistory.Seen seen) {
         Map<String, Object> fields = EVENT.fields(EventAnswers.of(seen));
         fields.put("key", keyOf(seen.event()));
         fields.put("causeDetail", seen.event().cause().detail());
         JsonTree.write(json, fields);
     }
 
-    static void write(JsonGenerator json, Sample sample) throws IOException {
+    static void write(JsonGenerator json, Sample sample) {
         json.writeStartArray();
         json.writeNumber(sample.atWallMs());
         json.writeNumber(sample.groupsWithoutMaster());
@@ -151,24 +150,24 @@ final class RowJson {
         return event.index() + "-" + event.ordinal() + "-" + event.term();
     }
 
-    static void writeKey(JsonGenerator json, GroupKey key) throws IOException {
-        json.writeStringField("cluster", key.cluster());
-        json.writeStringField("name", key.brokerName());
+    static void writeKey(JsonGenerator json, GroupKey key) {
+        json.writeStringProperty("cluster", key.cluster());
+        json.writeStringProperty("name", key.brokerName());
     }
 
-    private static void writeIds(JsonGenerator json, String name, Collection<BrokerId> ids) throws IOException {
-        json.writeArrayFieldStart(name);
+    private static void writeIds(JsonGenerator json, String name, Collection<BrokerId> ids) {
+        json.writeArrayPropertyStart(name);
         for (BrokerId id : ids) {
             json.writeNumber(id.value());
         }
         json.writeEndArray();
     }
 
-    private static void writeId(JsonGenerator json, String name, Optional<BrokerId> id) throws IOException {
+    private static void writeId(JsonGenerator json, String name, Optional<BrokerId> id) {
         if (id.isPresent()) {
-            json.writeNumberField(name, id.get().value());
+            json.writeNumberProperty(name, id.get().value());
         } else {
-            json.writeNullField(name);
+            json.writeNullProperty(name);
         }
     }
 }

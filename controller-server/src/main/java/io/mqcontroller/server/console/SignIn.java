@@ -1,8 +1,5 @@
 package io.mqcontroller.server.console;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.mqcontroller.controller.config.UserRole;
 import io.mqcontroller.server.access.AccessControl;
 import io.mqcontroller.server.access.Caller;
@@ -10,7 +7,6 @@ import io.mqcontroller.server.access.Right;
 import io.mqcontroller.server.http.HttpCall.Request;
 import io.mqcontroller.server.http.HttpPage.Answer;
 import io.mqcontroller.server.http.HttpStream.Outlet;
-import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -23,6 +19,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Signs operators in and out of the console, and checks that an action comes from one. It must carry the session's cookie,
@@ -97,19 +98,19 @@ final class SignIn {
     /** Reads the members of a JSON object that are texts or numbers; others are left out. */
     static Map<String, String> members(String body) {
         Map<String, String> members = new TreeMap<>();
-        try (JsonParser json = JSON.createParser(body)) {
+        try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), body)) {
             if (json.nextToken() != JsonToken.START_OBJECT) {
                 return members;
             }
-            while (json.nextToken() == JsonToken.FIELD_NAME) {
+            while (json.nextToken() == JsonToken.PROPERTY_NAME) {
                 String name = json.currentName();
                 if (json.nextToken().isScalarValue()) {
-                    members.put(name, json.getText());
+                    members.put(name, json.getString());
                 } else {
                     json.skipChildren();
                 }
             }
-        } catch (IOException notJson) {
+        } catch (JacksonException notJson) {
             return Map.of();
         }
         return members;
@@ -244,10 +245,10 @@ final class SignIn {
     private Answer state(Optional<Caller> who) {
         return ConsoleCalls.json(200, json -> {
             json.writeStartObject();
-            json.writeBooleanField("possible", isPossible());
-            json.writeBooleanField("signedIn", who.isPresent());
-            json.writeBooleanField("names", access.hasPeople());
-            json.writeBooleanField(
+            json.writeBooleanProperty("possible", isPossible());
+            json.writeBooleanProperty("signedIn", who.isPresent());
+            json.writeBooleanProperty("names", access.hasPeople());
+            json.writeBooleanProperty(
                     "operator",
                     who.filter(user -> Right.OPERATE.isHeldBy(user.role())).isPresent());
             json.writeEndObject();

@@ -1,13 +1,12 @@
 package io.mqcontroller.server.http;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Serves health checks: 200 if all succeed, else 503. The body is JSON: {@code
@@ -15,7 +14,8 @@ import java.util.Map;
  * wrong without deciding.
  */
 public final class HealthPage implements HttpPage {
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON =
+            JsonFactory.builderWithJackson2Defaults().build();
 
     private final List<HealthCheck> checks;
 
@@ -38,15 +38,15 @@ public final class HealthPage implements HttpPage {
 
     private byte[] json(Map<String, String> failed, Map<String, String> warnings, boolean verbose) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (JsonGenerator json = JSON.createGenerator(bytes)) {
+        try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), bytes)) {
             json.writeStartObject();
-            json.writeStringField("status", failed.isEmpty() ? "ok" : "failed");
+            json.writeStringProperty("status", failed.isEmpty() ? "ok" : "failed");
             writeFaults(json, "failed", failed);
             if (verbose) {
                 if (!warnings.isEmpty()) {
                     writeFaults(json, "warnings", warnings);
                 }
-                json.writeArrayFieldStart("passed");
+                json.writeArrayPropertyStart("passed");
                 for (HealthCheck check : checks) {
                     if (!failed.containsKey(check.name()) && !warnings.containsKey(check.name())) {
                         json.writeString(check.name());
@@ -56,18 +56,16 @@ public final class HealthPage implements HttpPage {
             }
             json.writeEndObject();
             json.writeRaw('\n');
-        } catch (IOException e) {
-            throw new UncheckedIOException("writing to memory", e);
         }
         return bytes.toByteArray();
     }
 
-    private static void writeFaults(JsonGenerator json, String name, Map<String, String> faults) throws IOException {
-        json.writeArrayFieldStart(name);
+    private static void writeFaults(JsonGenerator json, String name, Map<String, String> faults) {
+        json.writeArrayPropertyStart(name);
         for (Map.Entry<String, String> check : faults.entrySet()) {
             json.writeStartObject();
-            json.writeStringField("check", check.getKey());
-            json.writeStringField("message", check.getValue());
+            json.writeStringProperty("check", check.getKey());
+            json.writeStringProperty("message", check.getValue());
             json.writeEndObject();
         }
         json.writeEndArray();

@@ -1,9 +1,9 @@
 package io.mqcontroller.server.log;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.util.Collection;
 import java.util.Set;
 import java.util.regex.Pattern;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /**
  * Appends the fields of one message to a JSON object that has members already.

@@ -1,8 +1,5 @@
 package io.mqcontroller.server.remoting;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.mqcontroller.controller.api.RoleView;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
@@ -13,12 +10,14 @@ import io.mqcontroller.server.port.BadRequestException;
 import io.mqcontroller.wire.remoting.Json;
 import io.netty.buffer.ByteBuf;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /**
  * Reads and writes the JSON bodies of RocketMQ's protocol. Members are sorted by name; keys of maps are quoted, which
@@ -34,7 +33,7 @@ public final class JsonBodies {
     public static byte[] syncStateSet(SyncStateSet set) {
         return write(json -> {
             writeMembers(json, set);
-            json.writeNumberField("syncStateSetEpoch", set.epoch());
+            json.writeNumberProperty("syncStateSetEpoch", set.epoch());
         });
     }
 
@@ -50,7 +49,7 @@ public final class JsonBodies {
     static byte[] election(BrokerGroup group) {
         return write(json -> {
             writeAddresses(json, group);
-            json.writeObjectFieldStart("brokerMemberGroup");
+            json.writeObjectPropertyStart("brokerMemberGroup");
             writeAddresses(json, group);
             writeNames(json, group);
             json.writeEndObject();
@@ -62,9 +61,9 @@ public final class JsonBodies {
     /** Body of 1006. */
     static byte[] replicasInfo(List<RoleView> views) {
         return write(json -> {
-            json.writeObjectFieldStart("replicasInfoTable");
+            json.writeObjectPropertyStart("replicasInfoTable");
             for (RoleView view : views) {
-                json.writeObjectFieldStart(view.group().key().brokerName());
+                json.writeObjectPropertyStart(view.group().key().brokerName());
                 writeReplicasInfo(json, view);
                 json.writeEndObject();
             }
@@ -77,7 +76,7 @@ public final class JsonBodies {
         SortedSet<BrokerId> members = null;
         long epoch = -1;
         try (JsonParser json = openObject(body)) {
-            for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+            for (String name = json.nextName(); name != null; name = json.nextName()) {
                 JsonToken value = json.nextToken();
                 if (name.equals("syncStateSet")) {
                     members = readIds(json);
@@ -88,7 +87,7 @@ public final class JsonBodies {
                 }
             }
             expectEnd(json);
-        } catch (IOException | IllegalStateException e) {
+        } catch (JacksonException | IllegalStateException e) {
             throw new BadRequestException("the body is not the JSON of a SyncStateSet");
         }
         if (members == null || epoch < 0) {
@@ -109,10 +108,10 @@ public final class JsonBodies {
                     throw new BadRequestException(
                             "the body must contain only 1 to " + Limits.MAX_NAMES + " broker names");
                 }
-                names.add(json.getText());
+                names.add(json.getString());
             }
             expectEnd(json);
-        } catch (IOException | IllegalStateException e) {
+        } catch (JacksonException | IllegalStateException e) {
             throw new BadRequestException("the body is not a JSON array of broker names");
         }
         if (names.isEmpty()) {
@@ -121,7 +120,7 @@ public final class JsonBodies {
         return names;
     }
 
-    private static JsonParser openObject(ByteBuf body) throws IOException, BadRequestException {
+    private static JsonParser openObject(ByteBuf body) throws BadRequestException {
         if (!body.isReadable()) {
             throw new BadRequestException("the body is missing");
         }
@@ -133,13 +132,13 @@ public final class JsonBodies {
         return json;
     }
 
-    private static void expectEnd(JsonParser json) throws IOException, BadRequestException {
+    private static void expectEnd(JsonParser json) throws BadRequestException {
         if (json.nextToken() != null) {
             throw new BadRequestException("the body has data after the JSON value");
         }
     }
 
-    private static SortedSet<BrokerId> readIds(JsonParser json) throws IOException, BadRequestException {
+    private static SortedSet<BrokerId> readIds(JsonParser json) throws BadRequestException {
         if (json.currentToken() != JsonToken.START_ARRAY) {
             throw new BadRequestException("syncStateSet must be an array of broker ids");
         }
@@ -154,7 +153,7 @@ public final class JsonBodies {
     }
 
     private static long wholeNumber(JsonParser json, JsonToken token, long lowest, long highest, String what)
-            throws IOException, BadRequestException {
+            throws BadRequestException {
         long value = token == JsonToken.VALUE_NUMBER_INT ? json.getLongValue() : lowest - 1;
         if (value < lowest || value > highest) {
             throw new BadRequestException(what + " must be a whole number from " + lowest + " to " + highest);
@@ -162,51 +161,51 @@ public final class JsonBodies {
         return value;
     }
 
-    private static void writeReplicasInfo(JsonGenerator json, RoleView view) throws IOException {
+    private static void writeReplicasInfo(JsonGenerator json, RoleView view) {
         BrokerGroup group = view.group();
         writeReplicas(json, "inSyncReplicas", view, true);
         if (group.masterReplica().isPresent()) {
-            json.writeStringField("masterAddress", group.masterReplica().get().address());
+            json.writeStringProperty(
+                    "masterAddress", group.masterReplica().get().address());
         }
         if (group.master().isPresent()) {
-            json.writeNumberField("masterBrokerId", group.master().get().value());
+            json.writeNumberProperty("masterBrokerId", group.master().get().value());
         }
-        json.writeNumberField("masterEpoch", group.masterEpoch());
+        json.writeNumberProperty("masterEpoch", group.masterEpoch());
         writeReplicas(json, "notInSyncReplicas", view, false);
-        json.writeNumberField("syncStateSetEpoch", group.syncStateSet().epoch());
+        json.writeNumberProperty("syncStateSetEpoch", group.syncStateSet().epoch());
     }
 
-    private static void writeReplicas(JsonGenerator json, String name, RoleView view, boolean inSync)
-            throws IOException {
-        json.writeArrayFieldStart(name);
+    private static void writeReplicas(JsonGenerator json, String name, RoleView view, boolean inSync) {
+        json.writeArrayPropertyStart(name);
         for (Replica replica : view.group().replicas().values()) {
             if (view.group().syncStateSet().contains(replica.id()) == inSync) {
                 json.writeStartObject();
-                json.writeBooleanField("alive", view.alive().getOrDefault(replica.id(), false));
-                json.writeStringField("brokerAddress", replica.address());
-                json.writeNumberField("brokerId", replica.id().value());
-                json.writeStringField("brokerName", view.group().key().brokerName());
+                json.writeBooleanProperty("alive", view.alive().getOrDefault(replica.id(), false));
+                json.writeStringProperty("brokerAddress", replica.address());
+                json.writeNumberProperty("brokerId", replica.id().value());
+                json.writeStringProperty("brokerName", view.group().key().brokerName());
                 json.writeEndObject();
             }
         }
         json.writeEndArray();
     }
 
-    private static void writeAddresses(JsonGenerator json, BrokerGroup group) throws IOException {
-        json.writeObjectFieldStart("brokerAddrs");
+    private static void writeAddresses(JsonGenerator json, BrokerGroup group) {
+        json.writeObjectPropertyStart("brokerAddrs");
         for (Replica replica : group.replicas().values()) {
-            json.writeStringField(replica.id().toString(), replica.address());
+            json.writeStringProperty(replica.id().toString(), replica.address());
         }
         json.writeEndObject();
     }
 
-    private static void writeNames(JsonGenerator json, BrokerGroup group) throws IOException {
-        json.writeStringField("brokerName", group.key().brokerName());
-        json.writeStringField("cluster", group.key().cluster());
+    private static void writeNames(JsonGenerator json, BrokerGroup group) {
+        json.writeStringProperty("brokerName", group.key().brokerName());
+        json.writeStringProperty("cluster", group.key().cluster());
     }
 
-    private static void writeMembers(JsonGenerator json, SyncStateSet set) throws IOException {
-        json.writeArrayFieldStart("syncStateSet");
+    private static void writeMembers(JsonGenerator json, SyncStateSet set) {
+        json.writeArrayPropertyStart("syncStateSet");
         for (BrokerId id : set.members()) {
             json.writeNumber(id.value());
         }
@@ -219,13 +218,11 @@ public final class JsonBodies {
             json.writeStartObject();
             content.writeTo(json);
             json.writeEndObject();
-        } catch (IOException e) {
-            throw new UncheckedIOException("a buffer in memory does not fail", e);
         }
         return bytes.toByteArray();
     }
 
     private interface Content {
-        void writeTo(JsonGenerator json) throws IOException;
+        void writeTo(JsonGenerator json);
     }
 }

@@ -1,21 +1,20 @@
 package io.mqcontroller.wire.json;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
 import java.util.Collection;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
 
 /** Writes maps, collections, numbers, booleans and null as JSON, and any other value as its text. */
 public final class JsonTree {
 
     private JsonTree() {}
 
-    public static void write(JsonGenerator json, @Nullable Object value) throws IOException {
+    public static void write(JsonGenerator json, @Nullable Object value) {
         if (value instanceof Map<?, ?> object) {
             json.writeStartObject();
             for (Map.Entry<?, ?> field : object.entrySet()) {
-                json.writeFieldName((String) field.getKey());
+                json.writeName((String) field.getKey());
                 write(json, field.getValue());
             }
             json.writeEndObject();

@@ -1,16 +1,14 @@
 package io.mqcontroller.wire.remoting;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.SerializableString;
-import com.fasterxml.jackson.core.io.SerializedString;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufOutputStream;
 import io.netty.buffer.ByteBufUtil;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.SerializableString;
+import tools.jackson.core.io.SerializedString;
 
 /** Writes RocketMQ's frames, with JSON or binary headers. */
 public final class FrameWriter {
@@ -65,36 +63,34 @@ public final class FrameWriter {
     private static void writeJsonHeader(ByteBuf frame, Answer message, int opaque, int flag) {
         try (JsonGenerator json = Json.generator(new ByteBufOutputStream(frame))) {
             json.writeStartObject();
-            json.writeFieldName(CODE);
+            json.writeName(CODE);
             json.writeNumber(message.code());
             if (message.namesAndValues().isPresent()) {
-                json.writeFieldName(EXT_FIELDS);
+                json.writeName(EXT_FIELDS);
                 writeJsonFields(json, message.namesAndValues().get());
             }
-            json.writeFieldName(FLAG);
+            json.writeName(FLAG);
             json.writeNumber(flag);
-            json.writeFieldName(LANGUAGE);
+            json.writeName(LANGUAGE);
             json.writeString("JAVA");
-            json.writeFieldName(OPAQUE);
+            json.writeName(OPAQUE);
             json.writeNumber(opaque);
             if (!message.remark().isEmpty()) {
-                json.writeFieldName(REMARK);
+                json.writeName(REMARK);
                 json.writeString(message.remark());
             }
-            json.writeFieldName(SERIALIZE_TYPE);
+            json.writeName(SERIALIZE_TYPE);
             json.writeString("JSON");
-            json.writeFieldName(VERSION_NAME);
+            json.writeName(VERSION_NAME);
             json.writeNumber(VERSION);
             json.writeEndObject();
-        } catch (IOException e) {
-            throw new UncheckedIOException("a buffer in memory does not fail", e);
         }
     }
 
-    private static void writeJsonFields(JsonGenerator json, List<String> namesAndValues) throws IOException {
+    private static void writeJsonFields(JsonGenerator json, List<String> namesAndValues) {
         json.writeStartObject();
         for (int i = 0; i < namesAndValues.size(); i += 2) {
-            json.writeStringField(namesAndValues.get(i), namesAndValues.get(i + 1));
+            json.writeStringProperty(namesAndValues.get(i), namesAndValues.get(i + 1));
         }
         json.writeEndObject();
     }

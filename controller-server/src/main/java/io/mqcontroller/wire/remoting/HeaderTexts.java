@@ -1,13 +1,14 @@
 package io.mqcontroller.wire.remoting;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /** Holds the remark and all fields of a frame, which {@link IncomingFrame} skips unless the controller needs them. */
 @NullMarked
@@ -23,23 +24,25 @@ public record HeaderTexts(String remark, SortedMap<String, String> fields) {
         SortedMap<String, String> fields = new TreeMap<>();
         try (JsonParser json = Json.parser(frame.header(), 0, frame.headerLength())) {
             json.nextToken();
-            for (String member = json.nextFieldName(); member != null; member = json.nextFieldName()) {
+            for (String member = json.nextName(); member != null; member = json.nextName()) {
                 JsonToken value = json.nextToken();
                 if (member.equals("remark") && value == JsonToken.VALUE_STRING) {
-                    remark = json.getText();
+                    remark = json.getString();
                 }
                 if (!member.equals("extFields") || value != JsonToken.START_OBJECT) {
                     json.skipChildren();
                     continue;
                 }
-                for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+                for (String name = json.nextName(); name != null; name = json.nextName()) {
                     if (json.nextToken().isScalarValue()) {
-                        fields.put(name, json.getText());
+                        fields.put(name, json.getString());
                     } else {
                         json.skipChildren();
                     }
                 }
             }
+        } catch (JacksonException e) {
+            throw new IOException(e.getMessage(), e);
         }
         return new HeaderTexts(remark, fields);
     }

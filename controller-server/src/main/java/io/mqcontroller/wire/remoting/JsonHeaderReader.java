@@ -1,10 +1,10 @@
 package io.mqcontroller.wire.remoting;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.mqcontroller.wire.CloseReason;
 import io.mqcontroller.wire.MalformedFrameException;
-import java.io.IOException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /** Reads a JSON header: an object with {@code code}, {@code opaque}, {@code flag} and the text map {@code extFields}. */
 final class JsonHeaderReader {
@@ -19,18 +19,18 @@ final class JsonHeaderReader {
     static void read(byte[] bytes, int offset, int length, IncomingFrame into) throws MalformedFrameException {
         try (JsonParser parser = Json.parser(bytes, offset, length)) {
             readObject(parser, into);
-        } catch (IOException | IllegalStateException e) {
+        } catch (JacksonException | IllegalStateException e) {
             // IllegalStateException: names made to collide in the parser's symbol table.
             throw malformed("not a JSON header");
         }
     }
 
-    private static void readObject(JsonParser parser, IncomingFrame into) throws IOException, MalformedFrameException {
+    private static void readObject(JsonParser parser, IncomingFrame into) throws MalformedFrameException {
         if (parser.nextToken() != JsonToken.START_OBJECT) {
             throw malformed("a JSON header is an object");
         }
         int seen = 0;
-        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             int member = readMember(name, parser, into);
             if ((seen & member) != 0) {
                 throw malformed(name + " appears twice");
@@ -46,8 +46,7 @@ final class JsonHeaderReader {
     }
 
     /** @return the bit of the member, 0 for members that are not read */
-    private static int readMember(String name, JsonParser parser, IncomingFrame into)
-            throws IOException, MalformedFrameException {
+    private static int readMember(String name, JsonParser parser, IncomingFrame into) throws MalformedFrameException {
         switch (name) {
             case "code":
                 into.setCode(intValue(name, parser));
@@ -68,15 +67,14 @@ final class JsonHeaderReader {
         }
     }
 
-    private static int intValue(String name, JsonParser parser) throws IOException, MalformedFrameException {
+    private static int intValue(String name, JsonParser parser) throws MalformedFrameException {
         if (parser.nextToken() != JsonToken.VALUE_NUMBER_INT) {
             throw malformed(name + " is a whole number");
         }
         return parser.getIntValue();
     }
 
-    private static void readExtFields(JsonParser parser, IncomingFrame into)
-            throws IOException, MalformedFrameException {
+    private static void readExtFields(JsonParser parser, IncomingFrame into) throws MalformedFrameException {
         JsonToken start = parser.nextToken();
         if (start == JsonToken.VALUE_NULL) {
             return;
@@ -84,7 +82,7 @@ final class JsonHeaderReader {
         if (start != JsonToken.START_OBJECT) {
             throw malformed("extFields is an object");
         }
-        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             JsonToken value = parser.nextToken();
             Field field = Field.named(name);
             if (field == null) {
@@ -96,7 +94,7 @@ final class JsonHeaderReader {
     }
 
     private static void readExtField(Field field, JsonToken value, JsonParser parser, IncomingFrame into)
-            throws IOException, MalformedFrameException {
+            throws MalformedFrameException {
         if (value == JsonToken.VALUE_NULL) {
             return;
         }
@@ -104,7 +102,7 @@ final class JsonHeaderReader {
             throw malformed(field.wireName() + " appears twice");
         }
         if (value.isScalarValue()) {
-            into.setValue(field, parser.getTextCharacters(), parser.getTextOffset(), parser.getTextLength());
+            into.setValue(field, parser.getStringCharacters(), parser.getStringOffset(), parser.getStringLength());
         } else {
             into.markUnreadable(field);
             parser.skipChildren();

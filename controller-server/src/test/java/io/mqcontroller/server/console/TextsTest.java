@@ -4,9 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.mqcontroller.controller.history.EventCause;
 import io.mqcontroller.controller.reports.StepKind;
 import io.mqcontroller.controller.state.BrokerId;
@@ -34,6 +31,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.json.JsonFactory;
 
 /** Holds the texts of the console's page to its languages, and the page to its texts. */
 class TextsTest {
@@ -190,14 +192,16 @@ class TextsTest {
         String script = read(name);
         String content = script.substring(script.indexOf("= {") + 2, script.lastIndexOf(';'));
         SortedMap<String, Map<String, String>> table = new TreeMap<>();
-        try (JsonParser json = new JsonFactory().createParser(content)) {
-            json.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
+        JsonFactory strict = JsonFactory.builder()
+                .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                .build();
+        try (JsonParser json = strict.createParser(ObjectReadContext.empty(), content)) {
             json.nextToken();
-            while (json.nextToken() == JsonToken.FIELD_NAME) {
+            while (json.nextToken() == JsonToken.PROPERTY_NAME) {
                 Map<String, String> inner = table.computeIfAbsent(json.currentName(), key -> new TreeMap<>());
                 json.nextToken();
-                while (json.nextToken() == JsonToken.FIELD_NAME) {
-                    inner.put(json.currentName(), json.nextTextValue());
+                while (json.nextToken() == JsonToken.PROPERTY_NAME) {
+                    inner.put(json.currentName(), json.nextStringValue());
                 }
             }
         }

@@ -11,9 +11,6 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.joran.spi.JoranException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import io.mqcontroller.wire.remoting.Json;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,6 +18,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.json.JsonFactory;
 
 /** Writes log lines as a daemon with {@code logFormat=json} does, and reads them as JSON. */
 class EventFieldsEncoderTest {
@@ -100,14 +102,16 @@ class EventFieldsEncoderTest {
         } finally {
             context.stop();
         }
-        try (JsonParser line = Json.parser(written, 0, written.length)) {
-            line.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
+        JsonFactory strict = JsonFactory.builder()
+                .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                .build();
+        try (JsonParser line = strict.createParser(ObjectReadContext.empty(), written)) {
             line.nextToken();
             return object(line);
         }
     }
 
-    private static Map<String, Object> object(JsonParser json) throws IOException {
+    private static Map<String, Object> object(JsonParser json) {
         Map<String, Object> fields = new LinkedHashMap<>();
         while (json.nextToken() != JsonToken.END_OBJECT) {
             String name = json.currentName();
@@ -117,7 +121,7 @@ class EventFieldsEncoderTest {
         return fields;
     }
 
-    private static Object value(JsonParser json) throws IOException {
+    private static Object value(JsonParser json) {
         return switch (json.currentToken()) {
             case START_OBJECT -> object(json);
             case START_ARRAY -> {
@@ -130,7 +134,7 @@ class EventFieldsEncoderTest {
             case VALUE_NUMBER_INT -> json.getLongValue();
             case VALUE_TRUE, VALUE_FALSE -> json.getBooleanValue();
             case VALUE_NULL -> null;
-            default -> json.getText();
+            default -> json.getString();
         };
     }
 }

@@ -1,14 +1,13 @@
 package io.mqcontroller.server.remoting;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.mqcontroller.wire.remoting.HeaderType;
 import io.mqcontroller.wire.remoting.Json;
 import io.netty.buffer.ByteBuf;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /** An answer of RocketMQ's protocol, parsed independently of the code under test. */
 record ReceivedAnswer(
@@ -23,14 +22,10 @@ record ReceivedAnswer(
         ByteBuf header = in.readSlice(in.readUnsignedMedium());
         int headerLength = header.readableBytes();
         String body = in.readSlice(length - 4 - headerLength).toString(StandardCharsets.UTF_8);
-        try {
-            return type == 0 ? json(header, body) : binary(header, body);
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
+        return type == 0 ? json(header, body) : binary(header, body);
     }
 
-    private static ReceivedAnswer json(ByteBuf header, String body) throws IOException {
+    private static ReceivedAnswer json(ByteBuf header, String body) {
         Map<String, String> members = new TreeMap<>();
         Map<String, String> fields = null;
         try (JsonParser parser = Json.parser(header)) {
@@ -40,10 +35,10 @@ record ReceivedAnswer(
                 if (parser.nextToken() == JsonToken.START_OBJECT) {
                     fields = new TreeMap<>();
                     while (parser.nextToken() != JsonToken.END_OBJECT) {
-                        fields.put(parser.currentName(), parser.nextTextValue());
+                        fields.put(parser.currentName(), parser.nextStringValue());
                     }
                 } else {
-                    members.put(name, parser.getText());
+                    members.put(name, parser.getString());
                 }
             }
         }

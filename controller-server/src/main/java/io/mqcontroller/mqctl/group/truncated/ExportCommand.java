@@ -1,7 +1,5 @@
 package io.mqcontroller.mqctl.group.truncated;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.google.protobuf.ByteString;
 import io.mqcontroller.mqctl.group.Loss;
 import io.mqcontroller.mqctl.report.Report;
@@ -25,6 +23,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.json.JsonFactory;
 
 /** {@code mqctl group truncated export}: streams saved messages as JSON Lines, holding one body at a time. */
 @Command(name = "export", description = "Writes truncated messages with their bodies and properties as JSON Lines.")
@@ -77,16 +80,19 @@ final class ExportCommand extends SavedMessagesCommand {
     }
 
     private void export(TruncationClient client, List<Loss> losses, OutputStream out) throws CallException {
-        try (JsonGenerator json = new JsonFactory().setRootValueSeparator("").createGenerator(out)) {
-            json.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
+        JsonFactory lines = JsonFactory.builderWithJackson2Defaults()
+                .rootValueSeparator("")
+                .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
+                .build();
+        try (JsonGenerator json = lines.createGenerator(ObjectWriteContext.empty(), out)) {
             for (Loss loss : losses) {
                 client.ask(loss, request(TruncationAction.TRUNCATION_ACTION_EXPORT), page -> {
                     add(json, loss, page);
                     return file != null || !session().isOutputGone();
                 });
             }
-        } catch (IOException e) {
-            throw failure(e);
+        } catch (JacksonIOException e) {
+            throw failure(e.getCause());
         }
     }
 
@@ -109,7 +115,7 @@ final class ExportCommand extends SavedMessagesCommand {
         }
     }
 
-    private void writeLine(JsonGenerator json, Loss loss) throws CallException {
+    private void writeLine(JsonGenerator json, Loss loss) {
         boolean text = body.isValidUtf8();
         Map<String, Object> fields = fields(loss, first);
         fields.put("flag", first.getFlag());
@@ -117,23 +123,19 @@ final class ExportCommand extends SavedMessagesCommand {
         fields.put("properties", new TreeMap<>(first.getPropertiesMap()));
         fields.put("bodyCompression", first.getBodyCompression().isEmpty() ? null : first.getBodyCompression());
         fields.put("bodyEncoding", text ? "utf-8" : "base64");
-        try {
-            json.writeStartObject();
-            for (Map.Entry<String, Object> field : fields.entrySet()) {
-                json.writeFieldName(field.getKey());
-                JsonTree.write(json, field.getValue());
-            }
-            json.writeFieldName("body");
-            if (text) {
-                json.writeString(new InputStreamReader(body.newInput(), StandardCharsets.UTF_8), -1);
-            } else {
-                json.writeBinary(body.newInput(), body.size());
-            }
-            json.writeEndObject();
-            json.writeRaw('\n');
-        } catch (IOException e) {
-            throw failure(e);
+        json.writeStartObject();
+        for (Map.Entry<String, Object> field : fields.entrySet()) {
+            json.writeName(field.getKey());
+            JsonTree.write(json, field.getValue());
         }
+        json.writeName("body");
+        if (text) {
+            json.writeString(new InputStreamReader(body.newInput(), StandardCharsets.UTF_8), -1);
+        } else {
+            json.writeBinary(body.newInput(), body.size());
+        }
+        json.writeEndObject();
+        json.writeRaw('\n');
     }
 
     private static CallException failure(IOException cause) {

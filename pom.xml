@@ -37,7 +37,7 @@
     <project.build.outputTimestamp>2026-12-29T00:00:00Z</project.build.outputTimestamp>
 
     <netty.version>4.2.22.Final</netty.version>
-    <!-- The native library of 11.8 needs the libstdc++ of GCC 6 (GLIBCXX_3.4.22), which RHEL 7 and CentOS 7 do not have. -->
+    <!-- The native library of RocksDB 11 needs the libstdc++ of GCC 6 (GLIBCXX_3.4.22), which RHEL 7 and CentOS 7 do not have. -->
     <rocksdb.version>10.10.1.1</rocksdb.version>
     <protobuf.version>4.37.1</protobuf.version>
     <micrometer.version>1.18.1</micrometer.version>
@@ -78,6 +78,8 @@
     <archive.skip>true</archive.skip>
     <!-- In runs of seconds the optimizing compiler takes more CPU time than it saves. Long runs are faster with -Dtest.jvm= -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC</test.jvm>
+    <!-- As in bin/find-java. -->
+    <test.nativeAccess>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.nativeAccess>
 
     <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
@@ -181,7 +183,7 @@
             <trimStackTrace>false</trimStackTrace>
             <forkCount>2</forkCount>
             <forkedProcessTimeoutInSeconds>${test.forkTimeoutSeconds}</forkedProcessTimeoutInSeconds>
-            <argLine>${test.jvm} @{coverage.agent}</argLine>
+            <argLine>${test.jvm} ${test.nativeAccess} @{coverage.agent}</argLine>
             <groups>${test.tags}</groups>
             <systemPropertyVariables>
               <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
@@ -200,6 +202,7 @@
           <version>3.7.0</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
+            <argLine>${test.nativeAccess}</argLine>
             <includes><include>${it.includes}</include></includes>
             <groups>(${it.tags}) &amp; (${it.only})</groups>
             <forkedProcessTimeoutInSeconds>${test.forkTimeoutSeconds}</forkedProcessTimeoutInSeconds>
@@ -291,7 +294,11 @@
     <profile>
       <id>without-running-tests</id>
       <activation><property><name>skipTests</name></property></activation>
-      <properties><archive.skip>false</archive.skip></properties>
+      <properties>
+        <archive.skip>false</archive.skip>
+        <!-- Failsafe ignores skipTests. -->
+        <skipITs>${skipTests}</skipITs>
+      </properties>
     </profile>
     <profile>
       <id>without-compiling-tests</id>

@@ -34,6 +34,17 @@ need_from_conda() { # COMMAND[:PACKAGE]...
     micromamba "$action" --yes --quiet --prefix "$PWD/target/tools" --channel conda-forge "${missing[@]}"
 }
 
+# Debian 12 packages neither. The build itself checks their versions.
+require_maven() {
+    mvn -B -version && return
+    echo "install JDK 25 and Maven 3.10, or later releases" >&2
+    return 1
+}
+
+need_node() {
+    need_from_conda npm:nodejs=26
+}
+
 need_for_scenarios() {
     need prometheus chromium certutil:libnss3-tools curl openssl ip:iproute2 arping:iputils-arping nft:nftables strace mkfs.xfs:xfsprogs tcpdump
 }
@@ -77,8 +88,8 @@ select_stages() { # [--list | STAGE...]
     trap 'rm -rf "$scratch"' EXIT
     touch "$scratch"/{started,results}
     rm -rf integration-tests/target/{failover-report.txt,failures}
-    need git javac:openjdk-17-jdk-headless mvn:maven
-    mvn -B -version
+    need git
+    require_maven
 }
 
 # A stage stops at its first error. The following stages still run.

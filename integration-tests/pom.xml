@@ -214,7 +214,7 @@
           <!-- Scenarios wait for much of their time, so several classes run side by side. -->
           <forkCount>${it.forks}</forkCount>
           <!-- They only start processes and watch them; the optimizing compiler would take the cores from those. -->
-          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC @{coverage.agent}</argLine>
+          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${test.nativeAccess} @{coverage.agent}</argLine>
           <jvm>${it.java}</jvm>
           <environmentVariables>
             <IT_JAVA_HOME>${java.home}</IT_JAVA_HOME>

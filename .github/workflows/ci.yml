@@ -57,6 +57,7 @@ jobs:
           fetch-depth: 0 # An upgrade test builds the previous release.
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: ./.github/actions/toolchain
       - uses: mamba-org/setup-micromamba@v2
       - uses: actions/cache@v4
         with:

@@ -17,9 +17,6 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v4
-        with:
-          distribution: temurin
-          java-version: "17"
+      - uses: ./.github/actions/toolchain
       - run: mvn -B -ntp package -DskipTests -pl broker-agent -am
       - run: .ci/check-newest-rocketmq

@@ -27,6 +27,7 @@ jobs:
         with:
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: ./.github/actions/toolchain
       - uses: mamba-org/setup-micromamba@v2
       - run: .ci/release "${GITHUB_REF_NAME#v}"
       - uses: actions/upload-artifact@v4

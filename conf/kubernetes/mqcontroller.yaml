@@ -1,4 +1,4 @@
-# Three controllers without Helm. Use the image from docs/kubernetes.md, or any image with Java 17 and the archive in
+# Three controllers without Helm. Use the image from docs/kubernetes.md, or any image with Java 25 and the archive in
 # /opt/mqcontroller. Configure the brokers with:
 # controllerAddr = mqcontroller-0.mqcontroller:9877;mqcontroller-1.mqcontroller:9877;mqcontroller-2.mqcontroller:9877
 apiVersion: v1

@@ -33,7 +33,6 @@
   <build>
     <finalName>example</finalName>
     <plugins>
-      <!-- Maven 3.8's default versions of these plugins are older than Java 17. -->
       <plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
       <plugin><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
       <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version></plugin>

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- mqcontroller-VERSION.tar.gz: everything that a Linux machine with a JDK or JRE 17 needs,
+<!-- mqcontroller-VERSION.tar.gz: everything that a Linux machine with a JDK or JRE 25 needs,
      and for brokers with the agent an installation of RocketMQ. -->
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
           xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 https://maven.apache.org/xsd/assembly-2.2.0.xsd">

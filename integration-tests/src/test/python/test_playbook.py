@@ -110,13 +110,16 @@ class PlaybookTest(unittest.TestCase):
 
     def test_java_is_chosen_by_version_and_distribution(self):
         write(self.desk / 'bin/java', '', 0o755)
-        for version, home in (('1.8.0_392', None), ('11.0.2', None), ('21', str(self.desk))):
+        for version, home in (('1.8.0_392', None), ('21.0.9', None), ('25', str(self.desk))):
             write(self.desk / 'release', f'JAVA_VERSION="{version}"\n')
             self.assertEqual(home, inspection.find_java(str(self.desk)))
-        for release, packages in (('ID=debian\nVERSION_ID="12"', ['default-jre-headless']),
-                                  ('ID=ubuntu\nID_LIKE=debian', ['openjdk-17-jre-headless']),
-                                  ('ID="rocky"\nID_LIKE="rhel centos fedora"\nVERSION_ID="9.4"', ['java-17-openjdk-headless']),
-                                  ('ID="openEuler"', ['java-17-openjdk-headless']),
+        for release, packages in (('ID=debian\nVERSION_ID="12"', []),
+                                  ('ID=debian\nVERSION_ID="13"', ['openjdk-25-jre-headless']),
+                                  ('ID=debian', ['openjdk-25-jre-headless']),
+                                  ('ID=ubuntu\nID_LIKE=debian\nVERSION_ID="20.04"', []),
+                                  ('ID=ubuntu\nID_LIKE=debian\nVERSION_ID="24.04"', ['openjdk-25-jre-headless']),
+                                  ('ID="rocky"\nID_LIKE="rhel centos fedora"\nVERSION_ID="9.4"', ['java-25-openjdk-headless']),
+                                  ('ID="centos"\nVERSION_ID="7"', []),
                                   ('ID=arch', [])):
             self.assertEqual(packages, inspection.java_packages(release))
 

@@ -39,7 +39,7 @@ mqcontroller_controller_dir: /var/lib/mqcontroller
 mqcontroller_broker_dir: /var/lib/rocketmq
 mqcontroller_second_broker_dir: /var/lib/rocketmq2
 
-# Your own Java, 17 or later. By default the services use such a Java on the PATH, or else in /usr/lib/jvm.
+# Your own Java, 25 or later. By default the services use such a Java on the PATH, or else in /usr/lib/jvm.
 mqcontroller_java_home: ""
 # Installed on a machine that has none. By default the Java package of Debian, Ubuntu, the RHEL family or openEuler.
 mqcontroller_packages: []

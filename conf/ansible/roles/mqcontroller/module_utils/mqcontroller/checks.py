@@ -77,7 +77,7 @@ def collisions(first: Service, second: Service) -> Iterator[str]:
 def workstation_problems(inventory, state):
     java_home = os.environ.get('JAVA_HOME')
     if not is_usable_java(f'{java_home}/bin/java' if java_home else shutil.which('java')):
-        yield 'The workstation has no Java 17 or later. Install one, or set JAVA_HOME.'
+        yield 'The workstation has no Java 25 or later. Install one, or set JAVA_HOME.'
     for path in (archive['path'] for archive in state.archives().values() if 'url' not in archive):
         if not os.path.isfile(path):
             yield f'The workstation has no file {path}. Give a path that is absolute, or relative to the inventory.'

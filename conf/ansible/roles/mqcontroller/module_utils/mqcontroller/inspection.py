@@ -22,7 +22,7 @@ def inspect(machine):
     packages = machine.packages or ([] if machine.java_home else java_packages(read('/etc/os-release')))
     problems = list(path_problems(machine))
     if java_home is None and not packages:
-        problems.append(f'There is no Java 17 or later in {machine.java_home or "the PATH or /usr/lib/jvm"}. Install one, and set'
+        problems.append(f'There is no Java 25 or later in {machine.java_home or "the PATH or /usr/lib/jvm"}. Install one, and set'
                         ' mqcontroller_java_home; or name its package in mqcontroller_packages.')
     services = {}
     for name, service in machine.services.items():
@@ -51,7 +51,7 @@ def is_usable_java(program):
         return False
     release = read(os.path.dirname(os.path.realpath(program)) + '/../release')
     version = re.search(r'(?:JAVA_VERSION=| version )"(\d+)', release or attempt(program, '-version').stderr)
-    return bool(version) and int(version[1]) >= 17
+    return bool(version) and int(version[1]) >= 25
 
 
 def find_java(own):
@@ -66,11 +66,12 @@ def find_java(own):
 def java_packages(os_release):
     keys = {key: value.strip('"\'').lower() for key, value in parse_settings(os_release).items()}
     family = {keys.get('ID'), *keys.get('ID_LIKE', '').split()}
-    major = keys.get('VERSION_ID', '').split('.')[0]
-    if family & {'debian', 'ubuntu'}:
-        return ['openjdk-17-jre-headless' if 'ubuntu' in family or major == '11' else 'default-jre-headless']
-    if family & {'rhel', 'centos', 'openeuler'}:
-        return ['java-21-openjdk-headless' if major == '10' else 'java-17-openjdk-headless']
+    # Debian's testing and unstable have no number.
+    major = int(re.match(r'\d*', keys.get('VERSION_ID', ''))[0] or 99)
+    if family & {'debian', 'ubuntu'} and major >= (22 if 'ubuntu' in family else 13):
+        return ['openjdk-25-jre-headless']
+    if family & {'rhel', 'centos'} and major >= 9:
+        return ['java-25-openjdk-headless']
     return []
 
 

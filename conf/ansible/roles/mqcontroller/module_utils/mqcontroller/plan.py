@@ -22,7 +22,7 @@ FOLLOWED_LINE = '^controllerAddr='
 def plan(inventory, state, preview):
     for machine in inventory.machines:
         if machine.found.get('java_home') is None and not preview:
-            raise Failure(f'{machine.name} still has no Java 17 or later. Correct mqcontroller_packages or mqcontroller_java_home.')
+            raise Failure(f'{machine.name} still has no Java 25 or later. Correct mqcontroller_packages or mqcontroller_java_home.')
     archives = {name: archive['path'] for name, archive in state.archives().items()}
     # A service runs from the directories of its releases, so that a new release changes nothing under a running process.
     releases = {name: f'{RELEASES}/{name}-{archive_id(path)}' for name, path in archives.items()}

@@ -34,6 +34,8 @@ public final class Companion implements AutoCloseable {
             "-XX:TieredStopAtLevel=1",
             "-XX:ReservedCodeCacheSize=8m",
             "-XX:-UsePerfData",
+            "--enable-native-access=ALL-UNNAMED",
+            "--sun-misc-unsafe-memory-access=allow",
             "-Drmq.logback.configurationFile=companion.logback.xml",
             "-Djava.net.preferIPv4Stack=" + System.getProperty("java.net.preferIPv4Stack", "false"));
 

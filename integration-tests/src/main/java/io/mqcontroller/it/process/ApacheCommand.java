@@ -47,6 +47,7 @@ public final class ApacheCommand {
         // A broker of 5.1 that starts after a crash unmaps its index files by hand.
         command.add("--add-exports=java.base/sun.nio.ch=ALL-UNNAMED");
         command.add("--add-opens=java.base/java.nio=ALL-UNNAMED");
+        command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
         command.addAll(options(home));
         command.add("-Drocketmq.home.dir=" + home);
         command.add("-Drmq.logback.configurationFile=" + logging(home.resolve("logback.xml"), home));

@@ -99,6 +99,7 @@ public final class ClassArchives {
         List<String> command = List.of(
                 Checkout.java(),
                 "-Xshare:dump",
+                "--enable-native-access=ALL-UNNAMED",
                 "-XX:SharedClassListFile=" + Files.write(directory.resolve(classPath + ".classes"), classes),
                 "-XX:SharedArchiveFile=" + archive(classPath),
                 "-cp",

@@ -56,7 +56,7 @@ public final class Installation {
     public void installSoftware(String machine, Path checkout) {
         Procedure steps = manual.open("install.md#install-the-software");
         // The machines have no network. The build provides Java and RocketMQ's jars.
-        steps.exempt("apt install default-jre");
+        steps.exempt("apt install openjdk");
         steps.exempt("curl");
         site.run(
                 machine,

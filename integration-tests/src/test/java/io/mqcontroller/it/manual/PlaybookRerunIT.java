@@ -54,7 +54,7 @@ class PlaybookRerunIT {
     private void rejectErrors() {
         playbook.fails(
                 "-e 'mqcontroller_state_dir=colleague mqcontroller_broker_dir=/data/moved mqcontroller_java_home=/opt/none'",
-                "(?s)no Java 17.*has its store in /var/lib/rocketmq/store.*already have a CA");
+                "(?s)no Java 25.*has its store in /var/lib/rocketmq/store.*already have a CA");
         site.run(WORKSTATION, "test ! -e colleague");
         // The next run must repair this name server.
         playbook.fails("-e mqcontroller_namesrv_java_opts=-Xnonsense", "(?s)mqnamesrv does not start.*Xnonsense");

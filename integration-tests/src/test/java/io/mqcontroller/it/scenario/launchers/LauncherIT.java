@@ -193,10 +193,10 @@ class LauncherIT {
                 Files.writeString(home.resolve("bin/java"), "#!/bin/sh\necho 'openjdk version \"1.8.0_392\"' >&2\n");
         assertTrue(java.toFile().setExecutable(true));
         for (String launcher : List.of("mqcontroller", "mqctl", "mqbroker", "mqnamesrv")) {
-            assertRefused(launcher, "JAVA_HOME", home.toString(), "Java 17 or newer is needed", "is 1.8.0_392");
+            assertRefused(launcher, "JAVA_HOME", home.toString(), "Java 25 or newer is needed", "is 1.8.0_392");
         }
-        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"11.0.2\"\n");
-        assertRefused("mqctl", "JAVA_HOME", home.toString(), "Java 17 or newer is needed", "is 11.0.2");
+        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"21.0.9\"\n");
+        assertRefused("mqctl", "JAVA_HOME", home.toString(), "Java 25 or newer is needed", "is 21.0.9");
         assertRefused("mqctl", "JAVA_HOME", "/nowhere", "no Java at \"/nowhere/bin/java\"");
     }
 
@@ -204,7 +204,7 @@ class LauncherIT {
     @Test
     void theOutputEndsWithTheCommandWhileItsClassesAreArchived() throws IOException {
         Path home = Files.createDirectories(folder.resolve("slow/bin")).getParent();
-        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"17.0.1\"\n");
+        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
         Path read = folder.resolve("read");
         Path archived = folder.resolve("archived");
         Path java = Files.writeString(home.resolve("bin/java"), """

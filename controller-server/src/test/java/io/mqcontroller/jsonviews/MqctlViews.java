@@ -36,7 +36,7 @@ public final class MqctlViews {
         words.forEach(word -> arguments.add(placeholders.expand(word)));
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8) {
-            /** Only a closed pipe ends {@code --follow}. */
+            // Only a closed pipe ends {@code --follow}.
             @Override
             public boolean checkError() {
                 return words.contains("--follow");

@@ -153,6 +153,10 @@ class BrokerAgentTest {
     /** The companion gets them, and only the leader listens to it. */
     @Test
     void theControllersIncludeThoseThatTheConfigurationLacks() throws IOException {
+        awaitLeaderThroughFollower();
+    }
+
+    private void awaitLeaderThroughFollower() throws IOException {
         try (FakeController follower = new FakeController()) {
             follower.follow(controller.address());
             startAgent(follower.address());
@@ -163,7 +167,7 @@ class BrokerAgentTest {
     @Test
     void theControllersIncludeTheLeaderBeforeItHasListedThem() throws IOException {
         controller.withholdMembers();
-        theControllersIncludeThoseThatTheConfigurationLacks();
+        awaitLeaderThroughFollower();
     }
 
     @Test

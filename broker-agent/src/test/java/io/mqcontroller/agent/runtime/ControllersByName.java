@@ -87,7 +87,7 @@ enum ControllersByName {
     }
 
     /** The name service and the agent. */
-    private static final class World implements AutoCloseable {
+    static final class World implements AutoCloseable {
         private final Path folder;
         private final AtomicInteger looks = new AtomicInteger();
         private BrokerAgent agent;

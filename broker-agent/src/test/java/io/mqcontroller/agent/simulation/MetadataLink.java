@@ -81,7 +81,7 @@ final class MetadataLink
             if (!master.metadata().drops(slave)) {
                 request.apply(master.metadata())
                         .whenComplete((result, failure) -> over.send(master, () -> {
-                            var unused = failure == null ? response.complete(result) : fail(response, "rejected");
+                            var _ = failure == null ? response.complete(result) : fail(response, "rejected");
                         }));
             }
         });

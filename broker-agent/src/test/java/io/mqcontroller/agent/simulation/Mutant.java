@@ -147,7 +147,7 @@ enum Mutant implements Mutation {
             return BrokerLog.EpochRule.ROCKETMQ;
         }
 
-        /** The slave finds that its last common message differs, and never joins. */
+        // The slave finds that its last common message differs, and never joins.
         @Override
         boolean showsByStandstill() {
             return true;

@@ -234,7 +234,7 @@ final class RoleMutants {
                 return actions;
             }
 
-            /** Under the same epoch the agent would reject the true view, as one that names a second master. */
+            // Under the same epoch the agent would reject the true view, as one that names a second master.
             private GroupView beforeItsElection(GroupView group) {
                 return new GroupView(0, Math.max(0, group.masterEpoch() - 1), group.syncStateSet(), group.replicas());
             }

@@ -38,7 +38,7 @@ import java.util.stream.Collectors;
  */
 public final class GroupProblemFinder {
     private static final Comparator<GroupProblem> WORST_FIRST = Comparator.comparing(GroupProblem::reason)
-            .thenComparing(GroupProblem::sinceMs)
+            .thenComparingLong(GroupProblem::sinceMs)
             .thenComparing(problem -> problem.group().key());
 
     private final ReplicaLiveness liveness;

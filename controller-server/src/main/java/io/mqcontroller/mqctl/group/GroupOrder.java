@@ -17,8 +17,8 @@ enum GroupOrder {
 
     Comparator<GroupDetails> comparator() {
         return switch (this) {
-            case severity -> Comparator.comparing(GroupOrder::rank).thenComparing(GroupOrder::sinceMs);
-            case since -> Comparator.comparing(GroupOrder::sinceMs);
+            case severity -> Comparator.comparingInt(GroupOrder::rank).thenComparingLong(GroupOrder::sinceMs);
+            case since -> Comparator.comparingLong(GroupOrder::sinceMs);
             case name ->
                 Comparator.comparing((GroupDetails group) -> group.getGroup().getBrokerName())
                         .thenComparing(group -> group.getGroup().getCluster());

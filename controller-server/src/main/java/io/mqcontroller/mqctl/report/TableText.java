@@ -31,7 +31,7 @@ final class TableText {
         }
         for (Integer optional : table.droppableColumns()) {
             if (Arrays.stream(widths).sum() + GAP.length() * (columns.size() - 1) > width) {
-                columns.remove(optional);
+                columns.remove(/* element */ optional);
                 widths[optional] = 0;
             }
         }

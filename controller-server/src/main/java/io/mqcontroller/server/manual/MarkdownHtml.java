@@ -37,13 +37,13 @@ final class MarkdownHtml {
                 }
             }
 
-            /** Pictures are not here. */
+            // Pictures are not here.
             @Override
             public void visit(Image image) {
                 leaveText(image);
             }
 
-            /** Comments. */
+            // Comments.
             @Override
             public void visit(HtmlBlock block) {
                 block.unlink();

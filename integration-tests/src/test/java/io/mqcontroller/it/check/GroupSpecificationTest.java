@@ -37,7 +37,7 @@ class GroupSpecificationTest {
             new LinearizabilityChecker<>(new GroupSpecification(Map.of()));
 
     /** Calls one after the other, after a beginning in which replicas 1 to 3 apply, 1 is elected, and all are in sync. */
-    private static final class Story {
+    static final class Story {
         private final List<Operation<GroupRequest, GroupAnswer>> operations = new ArrayList<>();
         private long now;
 

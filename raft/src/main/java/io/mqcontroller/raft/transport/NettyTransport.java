@@ -71,7 +71,7 @@ public final class NettyTransport implements Transport {
     }
 
     /**
-     * Takes over a connection that a peer dialled and that began with {@link FrameDecoder#PREFACE}. Adds its handlers
+     * Takes over a connection that a peer dialled and that began with {@link FrameDecoder#PEER_PREFACE}. Adds its handlers
      * at the end of the channel's pipeline; the caller passes on everything received, the preface included, to them (as
      * a {@code ByteToMessageDecoder} does that removes itself). Called on the channel's event loop.
      */

@@ -43,7 +43,7 @@ record DelayedResponse(
                 (method, arguments) -> method.equals("channel") ? Optional.of(channel) : Optional.empty());
         RemotingCommand response = processor.processRequest(ctx, request);
         if (request.isOnewayRPC()) {
-            var unused = confirmation.apply(new byte[0]);
+            var _ = confirmation.apply(new byte[0]);
         } else if (response != null) {
             WriteAnswers.send(ctx, request, response);
         }

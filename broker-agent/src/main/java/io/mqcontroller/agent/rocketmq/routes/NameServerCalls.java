@@ -37,7 +37,7 @@ final class NameServerCalls {
         List<Optional<T>> outcomes = new ArrayList<>();
         synchronized (monitor) {
             for (String address : addresses) {
-                queues.computeIfAbsent(address, unused -> new TaskQueue(JobKind.CALL_NAME_SERVER, MAX_QUEUED))
+                queues.computeIfAbsent(address, _ -> new TaskQueue(JobKind.CALL_NAME_SERVER, MAX_QUEUED))
                         .replaceOldestIfFull(() -> {
                             Optional<T> outcome = call.apply(address);
                             synchronized (monitor) {

@@ -98,7 +98,7 @@ final class TopicRefresh {
         waiting.removeIf(CompletableFuture::isDone);
         waiting.add(done);
         last = last.thenCompose(before -> fetch(topics)).handle((none, failure) -> {
-            var unused = failure == null ? done.complete(null) : done.completeExceptionally(failure);
+            var _ = failure == null ? done.complete(null) : done.completeExceptionally(failure);
             return null;
         });
         return done;

@@ -38,7 +38,7 @@ class AgentHaClientTest {
         Client client = new Client(StoreWithoutFiles.make(new MessageStoreConfig()), new CountDownLatch(0));
         CountDownLatch starting = new CountDownLatch(2);
         FlowMonitor monitor = new FlowMonitor(new MessageStoreConfig()) {
-            /** A start calls this for its log, and again when the service counts as started but has no thread. */
+            // A start calls this for its log, and again when the service counts as started but has no thread.
             @Override
             public String getServiceName() {
                 if (starting.getCount() > 0) {

@@ -45,7 +45,7 @@ class StoreHealthTest {
     }
 
     /** The causes for which RocketMQ refuses messages, each with a word from the expected text. */
-    private enum Trouble {
+    enum Trouble {
         DISK_FULL(RunningFlags::getAndMakeDiskFull, "fuller"),
         DISK_OF_QUEUES_FULL(RunningFlags::getAndMakeLogicDiskFull, "fuller"),
         FLUSH_FAILED(RunningFlags::getAndMakeNotWriteable, "flushed"),

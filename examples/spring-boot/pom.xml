@@ -35,12 +35,6 @@
       <artifactId>rocketmq-client</artifactId>
       <version>5.3.3</version>
     </dependency>
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
-      <version>1.0.1</version>
-      <scope>provided</scope>
-    </dependency>
   </dependencies>
 
   <build>

@@ -44,10 +44,8 @@ public final class ApacheCommand {
         command.addAll(List.of(jvmOptions.split(" ")));
         // Verifying RocketMQ's released classes slows each of hundreds of starts. Our launchers keep the verification.
         command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
-        // A broker of 5.1 that starts after a crash unmaps its index files by hand.
-        command.add("--add-exports=java.base/sun.nio.ch=ALL-UNNAMED");
-        command.add("--add-opens=java.base/java.nio=ALL-UNNAMED");
-        command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
+        command.addAll(ClassPath.ROCKETMQ.moduleOptions);
+        command.add("--sun-misc-unsafe-memory-access=allow");
         command.addAll(options(home));
         command.add("-Drocketmq.home.dir=" + home);
         command.add("-Drmq.logback.configurationFile=" + logging(home.resolve("logback.xml"), home));

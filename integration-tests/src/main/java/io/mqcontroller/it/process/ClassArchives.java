@@ -23,10 +23,19 @@ import org.jspecify.annotations.NullMarked;
 public final class ClassArchives {
     private static final AtomicInteger RECORDINGS = new AtomicInteger();
 
-    /** An archive is valid only for class paths that begin with the one it was made for. */
+    /** An archive is valid only for class paths that begin with the one it was made for, and for the same options for modules. */
     enum ClassPath {
-        ROCKETMQ,
-        AGENT_AND_ROCKETMQ
+        /** A broker of 5.1 that starts after a crash unmaps its index files by hand. */
+        ROCKETMQ("--add-opens=java.base/java.nio=ALL-UNNAMED"),
+        /** As {@code bin/mqbroker} starts it. */
+        AGENT_AND_ROCKETMQ;
+
+        final List<String> moduleOptions = new ArrayList<>(
+                List.of("--add-exports=java.base/sun.nio.ch=ALL-UNNAMED", "--enable-native-access=ALL-UNNAMED"));
+
+        ClassPath(String... more) {
+            moduleOptions.addAll(List.of(more));
+        }
     }
 
     private final Path directory;
@@ -96,14 +105,14 @@ public final class ClassArchives {
                             .filter(line -> !line.contains(" source: "))
                             .forEach(line -> classes.add(line.replaceFirst(" id: \\d+$", "")));
         }
-        List<String> command = List.of(
+        List<String> command = new ArrayList<>(List.of(
                 Checkout.java(),
                 "-Xshare:dump",
-                "--enable-native-access=ALL-UNNAMED",
                 "-XX:SharedClassListFile=" + Files.write(directory.resolve(classPath + ".classes"), classes),
                 "-XX:SharedArchiveFile=" + archive(classPath),
                 "-cp",
-                jars);
+                jars));
+        command.addAll(classPath.moduleOptions);
         return ManagedProcess.start(classPath.name(), directory, command, Map.of());
     }
 

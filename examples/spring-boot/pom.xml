@@ -17,6 +17,8 @@
 
   <properties>
     <java.version>25</java.version>
+    <!-- Netty 4.2 verifies a host name that RocketMQ's client never gives it, so every TLS handshake would fail. -->
+    <netty.version>4.1.142.Final</netty.version>
     <!-- Lets a larger build run one test of another module with -Dtest. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
   </properties>

@@ -180,7 +180,7 @@ final class LoginOptions {
                 operator.map(credentials -> new Login.User(credentials.name(), credentials.secret())));
     }
 
-    @SuppressWarnings("SystemConsoleNull") // From Java 22 on there is a console without a terminal, too.
+    @SuppressWarnings("SystemConsoleNull") // Since Java 25, there is again no console without a terminal.
     private String secret() throws IOException, CallException {
         if (secretFile != null) {
             return Files.readAllLines(secretFile, StandardCharsets.UTF_8).stream()

@@ -116,7 +116,7 @@ public final class ControllerMain implements Callable<Integer> {
      * Reads the password from the terminal without showing it, or else the first line of the input: Java has no terminal
      * unless the output is one, too.
      */
-    @SuppressWarnings("SystemConsoleNull") // From Java 22 on there is a console without a terminal, too.
+    @SuppressWarnings("SystemConsoleNull") // Since Java 25, there is again no console without a terminal.
     private static int printHash() {
         Console terminal = System.console();
         char[] password = terminal == null ? firstLine() : terminal.readPassword("Password: ");

@@ -64,6 +64,8 @@ final class CompactedQueue {
                     directories.truncate(id, hole.get()),
                     hole.get().file());
         }
+        // Only now: in a torn log they may be the last copies, and are set aside with it.
+        directories.removeReplacedFiles(id);
         log = new OpenLog(store, home, id);
         next = log.end();
         complete = directories.isComplete(id);
@@ -79,7 +81,10 @@ final class CompactedQueue {
     }
 
     void compact() {
-        use(OpenLog::compact);
+        use(open -> {
+            open.compact();
+            directories.removeReplacedFiles(id);
+        });
     }
 
     void flush(int leastPages) {

@@ -110,6 +110,17 @@ final class LogDirectories {
         return Files.createTempDirectory(Files.createDirectories(root.resolve("drafts")), "");
     }
 
+    /**
+     * Deletes the files that a compaction has replaced. RocketMQ only renames a file that a consumer is reading, and then cannot load
+     * the log. That consumer keeps its mapping.
+     */
+    void removeReplacedFiles(QueueId id) {
+        partsOf(home, id).stream()
+                .flatMap(part -> Stream.ofNullable(part.toFile().listFiles((_, name) -> name.endsWith(".delete"))))
+                .flatMap(Stream::of)
+                .forEach(UtilAll::deleteFile);
+    }
+
     void removeDrafts() {
         UtilAll.deleteFile(root.resolve("drafts").toFile());
     }

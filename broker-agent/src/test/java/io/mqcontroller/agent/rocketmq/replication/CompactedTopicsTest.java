@@ -243,6 +243,40 @@ class CompactedTopicsTest extends StoreScenario {
         assertTrue(Files.notExists(master.folder().resolve("compaction/discarded")));
     }
 
+    @Test
+    void aFileThatIsReadDuringItsCompactionIsDeleted() throws Exception {
+        start(master, 20);
+        master.lead(++epoch, Set.of(1L));
+        put("old", 5);
+        awaitDispatch();
+        GetMessageResult reading = master.store().getMessage("g", TOPIC, 0, 0, 32, null);
+        put("new", 20);
+        awaitDispatch();
+        soon(() -> assertEquals(values.size(), messages(master).size(), "replaced values are dropped"));
+
+        Path first = master.folder().resolve("compaction/compactionLog/t/0/00000000000000000000.delete");
+        soon(() -> assertTrue(Files.notExists(first)));
+        assertEquals(
+                "k0",
+                MessageDecoder.decode(reading.getMessageBufferList().get(0)).getKeys());
+        reading.release();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"compactionLog", "compactionCq"})
+    void aFileThatACompactionHasLeftDoesNotPreventTheStart(String directory) throws Exception {
+        put("old", 25);
+        expire();
+        master.close();
+        Path first = master.folder().resolve("compaction/" + directory + "/t/0/00000000000000000000");
+        Files.copy(first, Path.of(first + ".delete"));
+
+        master.restart(false);
+
+        assertEquals(values, latestValues(master));
+        assertTrue(Files.notExists(master.folder().resolve("compaction/discarded")));
+    }
+
     /** Names the part of a file that has not reached the disk. */
     enum Loss {
         /** Its last record, and all that follows. */

@@ -37,7 +37,10 @@ class BrokerMemoryIT {
                 .agents(1)
                 .prepare()) {
             Broker master = cluster.brokers().get(0);
-            master.addJvmOption("-XX:MaxDirectMemorySize=" + DIRECT_MIB + "m");
+            // The JVM's own buffers for sockets do not count against MaxDirectMemorySize.
+            master.addJvmOption("-XX:+UnlockDiagnosticVMOptions");
+            master.addJvmOption("-XX:NativeMemoryTracking=summary");
+            master.addJvmOption("-XX:MallocLimit=other:" + DIRECT_MIB + "m:oom");
             cluster.heal();
             try {
                 while (slaves.size() < DIRECT_MIB) {
@@ -52,7 +55,7 @@ class BrokerMemoryIT {
             }
 
             assertEquals(3, master.process().awaitExit(30));
-            assertTrue(master.process().tail(20).contains("direct buffer memory"), cluster.describe());
+            assertTrue(master.process().tail(20).contains("out of memory: Unable"), cluster.describe());
         } finally {
             for (Socket slave : slaves) {
                 slave.close();

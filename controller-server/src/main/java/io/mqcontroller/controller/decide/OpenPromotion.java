@@ -83,7 +83,8 @@ public final class OpenPromotion {
         for (BrokerId id : possible) {
             ReplicaReport report = live.of(id);
             boolean recorded = offer.recorded() && group.formerMembers().contains(id);
-            boolean offered = recorded || offer.vouched().contains(id) || offer.isReachedBy(report);
+            boolean offered =
+                    recorded || offer.vouched().contains(id) || offer.isReachedBy(report, group.masterEpoch());
             // A new leader has no report of a stopped replica.
             if (report.maxOffset() < 0
                     ? recorded

@@ -23,7 +23,9 @@ public record ElectableOffer(boolean recorded, List<BrokerId> vouched, int logEp
         return !recorded && vouched.isEmpty() && logEpoch == 0;
     }
 
-    public boolean isReachedBy(ReplicaReport log) {
-        return logEpoch > 0 && log.epoch() == logEpoch && log.maxOffset() >= logEnd;
+    /** If there was a master in between, the replica may have truncated to its log since a report that predates this master. */
+    public boolean isReachedBy(ReplicaReport log, int masterEpoch) {
+        boolean stillHolds = logEpoch >= masterEpoch - 1 || log.highestEpoch() >= masterEpoch;
+        return logEpoch > 0 && log.epoch() == logEpoch && log.maxOffset() >= logEnd && stillHolds;
     }
 }

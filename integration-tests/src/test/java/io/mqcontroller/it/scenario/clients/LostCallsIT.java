@@ -45,7 +45,7 @@ class LostCallsIT extends ClusterScenario {
             long end = 1
                     + Long.parseLong(succeed(producer.send(address, 0)).fields().get("queueOffset"));
             // A master that has just started rewinds a consumer that arrives beyond what it has read.
-            succeed(consumer.pull(address, 0, end - 1));
+            succeed(consumer.pull(address, 0, 0));
             CompletableFuture<RemotingFrame> poll = consumer.pull(address, 0, end);
             // Its threads take the pulls in order.
             succeed(consumer.pull(address, 0, end - 1));

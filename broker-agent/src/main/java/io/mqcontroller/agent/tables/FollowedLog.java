@@ -8,8 +8,8 @@ public interface FollowedLog {
     /** Whether the log of the followed master is arriving. Until then, the log here may hold what the master does not have. */
     boolean isReplicating();
 
-    /** Whether the master has named this epoch, or a later one, in the handshake or with its log. A half-open connection has not. */
-    boolean knowsEpoch(int epoch);
+    /** The last epoch that the master has named, in the handshake or with its log. A half-open connection misses later ones. */
+    int newestKnownEpoch();
 
     long end();
 }

@@ -147,7 +147,7 @@ public final class OffsetFollower<P> implements Follower {
         Next run() throws IOException;
     }
 
-    /** @param history of the master's offsets; that of {@link Revision#NONE} for a master without an agent */
+    /** @param history of the master's offsets; for a master without an agent, the epoch that its log has named */
     private record Update(long history, long logEnd, int promotedEpoch, Runnable apply) {}
 
     /** @param onCurrent see {@link TableFollower} */
@@ -298,13 +298,16 @@ public final class OffsetFollower<P> implements Follower {
             fetches.onCopied(beganMs, now());
             // Such a broker responds in any role, and does not tell of a restart.
             sameHistory = false;
+            if (!log.isReplicating()) {
+                held = null;
+            }
             Runnable take = () -> {
                 store.apply(reading.offsets());
                 // Such a master does not tell which resets are still pending.
                 store.dropPendingResets();
             };
             Update update =
-                    update(Revision.NONE.history(), reading, take, reading.progress(), OptionalLong.of(handOver));
+                    update(log.newestKnownEpoch(), reading, take, reading.progress(), OptionalLong.of(handOver));
             return offer(update, reading.progress(), () -> {
                 answered = true;
                 complete = offsetsAsOf.isPresent();
@@ -359,7 +362,7 @@ public final class OffsetFollower<P> implements Follower {
 
     /** Whether the log that the update counts in is arriving. */
     private boolean arrives(Update due) {
-        return log.isReplicating() && log.knowsEpoch(due.promotedEpoch());
+        return log.isReplicating() && log.newestKnownEpoch() >= due.promotedEpoch();
     }
 
     // ---- phases

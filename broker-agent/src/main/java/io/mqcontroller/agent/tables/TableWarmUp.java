@@ -92,8 +92,8 @@ public final class TableWarmUp {
         }
 
         @Override
-        public boolean knowsEpoch(int epoch) {
-            return true;
+        public int newestKnownEpoch() {
+            return 0;
         }
 
         @Override

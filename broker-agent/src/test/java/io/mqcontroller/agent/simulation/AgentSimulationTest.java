@@ -147,6 +147,16 @@ class AgentSimulationTest {
     }
 
     @Test
+    void anUnmodifiedMastersProgressFromBeforeItsPowerCutIsNotTaken() {
+        Simulation.of(2_700_800_909L).run();
+    }
+
+    @Test
+    void aReplicaThatHasFollowedAnotherMasterSinceItsReportDoesNotStayElectable() {
+        Simulation.of(2_700_800_228L, Scenario.RECOMMENDED).run();
+    }
+
+    @Test
     void aPromotionUnderAnOvertakenEpochIsNoAlarm() {
         Simulation.of(2_700_602_706L, Scenario.LIFECYCLE).run();
     }

@@ -170,8 +170,8 @@ final class MetadataLink
     }
 
     @Override
-    public boolean knowsEpoch(int epoch) {
-        return slave.replication().newestKnownEpoch() >= epoch;
+    public int newestKnownEpoch() {
+        return slave.replication().newestKnownEpoch();
     }
 
     @Override

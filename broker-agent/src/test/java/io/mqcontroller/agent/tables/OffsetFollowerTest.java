@@ -102,6 +102,26 @@ class OffsetFollowerTest
     }
 
     @Test
+    void anUpdateFromAnEarlierEpochOfAMasterWithoutAnAgentIsDropped() throws IOException {
+        hasAgent = false;
+        fetch(100, 50);
+        knownEpoch = 3;
+        fetch(120, 120);
+        assertEquals(List.of(120L), taken);
+    }
+
+    @Test
+    void anUpdateFromAMasterWithoutAnAgentIsNotHeldWhileNoLogArrives() throws IOException {
+        hasAgent = false;
+        replicating = false;
+        fetch(100, 100);
+        fetch(120, 100);
+        replicating = true;
+        fetch(120, 120);
+        assertFalse(taken.contains(100L), taken::toString);
+    }
+
+    @Test
     void aHandOverIsReportedOnlyWithTheLogAndTheOtherTables() throws IOException {
         mastersHandOver = 7;
         respond(100, 99);
@@ -249,8 +269,8 @@ class OffsetFollowerTest
     }
 
     @Override
-    public boolean knowsEpoch(int epoch) {
-        return knownEpoch >= epoch;
+    public int newestKnownEpoch() {
+        return knownEpoch;
     }
 
     @Override

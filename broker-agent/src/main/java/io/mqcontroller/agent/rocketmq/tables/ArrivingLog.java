@@ -16,8 +16,8 @@ record ArrivingLog(BrokerController broker, String masterAddress) implements Fol
     }
 
     @Override
-    public boolean knowsEpoch(int epoch) {
-        return transfer().filter(client -> client.newestKnownEpoch() >= epoch).isPresent();
+    public int newestKnownEpoch() {
+        return transfer().map(WakeableHaClient::newestKnownEpoch).orElse(-1);
     }
 
     @Override

@@ -16,6 +16,7 @@ import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.DispatchRequest;
 import org.apache.rocketmq.store.MappedFileQueue;
 import org.apache.rocketmq.store.logfile.MappedFile;
+import org.apache.rocketmq.store.queue.BatchConsumeQueue;
 import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
 import org.apache.rocketmq.store.queue.ConsumeQueueStore;
 import org.apache.rocketmq.store.queue.CqUnit;
@@ -249,14 +250,20 @@ public final class FileQueueStore extends ConsumeQueueStore {
 
     /** A crash or a skipped entry leaves such a file. RocketMQ would take its zeros for an entry, or fail to start. */
     private void deleteEmptyLastFiles() {
-        for (MappedFileQueue files : new QueueStorage(store).files()) {
-            while (isEmpty(files.getLastMappedFile())) {
-                files.deleteLastMappedFile();
-            }
-        }
+        getConsumeQueueTable().values().stream()
+                .flatMap(topic -> topic.values().stream())
+                .forEach(queue -> {
+                    MappedFileQueue files = StoreInternals.filesOf(queue).orElseThrow();
+                    while (files.getLastMappedFile() != null
+                            && isEmpty(queue, files.getLastMappedFile().sliceByteBuffer())) {
+                        files.deleteLastMappedFile();
+                    }
+                });
     }
 
-    private static boolean isEmpty(MappedFile file) {
-        return file != null && file.sliceByteBuffer().getInt(SIZE_IN_ENTRY) == 0;
+    /** RocketMQ's recovery also drops a batch entry that is torn after its size. */
+    private static boolean isEmpty(ConsumeQueueInterface queue, ByteBuffer file) {
+        return file.getInt(SIZE_IN_ENTRY) == 0
+                || (queue instanceof BatchConsumeQueue && file.getShort(BatchConsumeQueue.MSG_BATCH_SIZE_INDEX) == 0);
     }
 }

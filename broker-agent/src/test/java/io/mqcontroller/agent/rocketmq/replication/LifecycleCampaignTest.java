@@ -52,6 +52,11 @@ class LifecycleCampaignTest {
     }
 
     @Test
+    void aBatchQueueThatIsTornInTheFirstEntryOfItsLastFileIsRestored() {
+        run(2_700_800_029L, Set.of()).ifPresent(failure -> fail(failure));
+    }
+
+    @Test
     void theCampaignFailsWhenQueuesAreNotReplicated() {
         for (long seed = 1; seed <= MAX_MUTANT_SEEDS; seed++) {
             Optional<Throwable> failure = run(seed, EnumSet.allOf(QueueMutant.class));

@@ -70,6 +70,7 @@ final class LifecycleGroup implements AutoCloseable {
     private StoreReplica master;
     private int epoch;
     private boolean deletionsConfirmed = true;
+    private boolean mayRepeatDeliveries;
 
     enum Kind {
         SIMPLE,
@@ -535,6 +536,23 @@ final class LifecycleGroup implements AutoCloseable {
         }
     }
 
+    /** The next master has lost the record of what its timer has delivered, and no replica can tell it. */
+    void allowRepeatedDeliveries() {
+        mayRepeatDeliveries = true;
+    }
+
+    private void awaitRepeatedDeliveries(StoreServices services) {
+        awaitTimer(master, model.end(StoreServices.TIMED));
+        long lastDueMs = System.currentTimeMillis() - TimeUnit.MINUTES.toMillis(1);
+        // It passes every slot of two weeks, which takes longer than one wait.
+        for (int days = 14; days >= 0; days--) {
+            long stepMs = lastDueMs - TimeUnit.DAYS.toMillis(days);
+            await(() -> "the timer of " + master + " has caught up", () -> services.deliveredUntilMs() >= stepMs);
+        }
+        awaitDispatch(master);
+        model.inheritRepetitions(master);
+    }
+
     /** Elects one of the stopped replicas before it has met another. */
     void startAll(StoreReplica next) throws Exception {
         for (StoreReplica replica : slaves) {
@@ -581,6 +599,10 @@ final class LifecycleGroup implements AutoCloseable {
         slaves.remove(next);
         master = next;
         master.lead(++epoch, Set.of(master.id()));
+        if (mayRepeatDeliveries) {
+            mayRepeatDeliveries = false;
+            master.services().ifPresent(this::awaitRepeatedDeliveries);
+        }
         assertDeliveredBy(master);
         // The operator repeats the changes of topics that the failover has undone.
         master.host().topics.keySet().removeIf(topic -> kinds.getOrDefault(topic, Kind.UNLISTED) == Kind.UNLISTED);

@@ -55,6 +55,21 @@ final class LifecycleModel {
         inheritedUntil = log.end();
     }
 
+    /** Demands the messages that this master's timer has delivered a second time too. Only an aged store has any that are due. */
+    void inheritRepetitions(StoreReplica master) {
+        for (QueueId queue : queues.keySet()) {
+            List<Acknowledged> messages = queues.get(queue);
+            if (!queue.equals(StoreServices.TIMED)
+                    && !messages.isEmpty()
+                    && messages.getFirst().position() < inheritedUntil) {
+                var stored = master.store().findConsumeQueue(queue.topic(), queue.number());
+                for (long offset = end(queue); offset < stored.getMaxOffsetInQueue(); offset++) {
+                    acknowledge(queue, offset, 1, stored.get(offset).getPos());
+                }
+            }
+        }
+    }
+
     void keepByKey(QueueId queue) {
         keys.put(queue, new ArrayList<>());
     }

@@ -289,6 +289,9 @@ final class LifecycleRun {
             if (!needsMaster) {
                 assertEquals(List.of(), inflict(damage, victim));
             }
+            if (damage.item() == BrokerState.TIMER_CHECKPOINT) {
+                group.allowRepeatedDeliveries();
+            }
             group.startAll(victim);
         } else {
             group.stop(victim);

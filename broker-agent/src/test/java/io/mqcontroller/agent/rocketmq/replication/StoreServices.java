@@ -101,6 +101,10 @@ final class StoreServices {
         timer.syncLastReadTimeMs();
     }
 
+    long deliveredUntilMs() {
+        return timer.getCommitReadTimeMs();
+    }
+
     long scheduledUntil() {
         timer.getEnqueueGetService().wakeup();
         return timer.getCommitQueueOffset();

@@ -250,15 +250,13 @@ public final class FileQueueStore extends ConsumeQueueStore {
 
     /** A crash or a skipped entry leaves such a file. RocketMQ would take its zeros for an entry, or fail to start. */
     private void deleteEmptyLastFiles() {
-        getConsumeQueueTable().values().stream()
-                .flatMap(topic -> topic.values().stream())
-                .forEach(queue -> {
-                    MappedFileQueue files = StoreInternals.filesOf(queue).orElseThrow();
-                    while (files.getLastMappedFile() != null
-                            && isEmpty(queue, files.getLastMappedFile().sliceByteBuffer())) {
-                        files.deleteLastMappedFile();
-                    }
-                });
+        for (ConsumeQueueInterface queue : new QueueStorage(store).all()) {
+            MappedFileQueue files = StoreInternals.filesOf(queue).orElseThrow();
+            while (files.getLastMappedFile() != null
+                    && isEmpty(queue, files.getLastMappedFile().sliceByteBuffer())) {
+                files.deleteLastMappedFile();
+            }
+        }
     }
 
     /** RocketMQ's recovery also drops a batch entry that is torn after its size. */

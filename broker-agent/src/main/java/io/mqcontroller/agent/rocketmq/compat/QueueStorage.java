@@ -52,7 +52,7 @@ public record QueueStorage(DefaultMessageStore store) {
                 .toList();
     }
 
-    private List<ConsumeQueueInterface> all() {
+    List<ConsumeQueueInterface> all() {
         return store.getConsumeQueueTable().values().stream()
                 .flatMap(topic -> topic.values().stream())
                 .toList();

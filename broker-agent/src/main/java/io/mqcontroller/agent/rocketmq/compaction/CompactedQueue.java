@@ -55,7 +55,10 @@ final class CompactedQueue {
         this.home = home;
         this.directories = directories;
         this.id = id;
-        Optional<TornLogCheck.Hole> hole = directories.firstHole(id);
+        CompactionFiles files = directories.filesOf(id);
+        Optional<TornLogCheck.Hole> hole = files.recover()
+                ? TornLogCheck.firstHoleAnywhere(files.log(), files.index())
+                : TornLogCheck.firstHole(files.log(), files.index());
         if (hole.isPresent()) {
             forgetCompactions();
             LOG.warn(
@@ -65,7 +68,8 @@ final class CompactedQueue {
                     hole.get().file());
         }
         // Only now: in a torn log they may be the last copies, and are set aside with it.
-        directories.removeReplacedFiles(id);
+        files.removeOutput();
+        files.removeReplaced();
         log = new OpenLog(store, home, id);
         next = log.end();
         complete = directories.isComplete(id);
@@ -83,7 +87,7 @@ final class CompactedQueue {
     void compact() {
         use(open -> {
             open.compact();
-            directories.removeReplacedFiles(id);
+            directories.filesOf(id).removeReplaced();
         });
     }
 

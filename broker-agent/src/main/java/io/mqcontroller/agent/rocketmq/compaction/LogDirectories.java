@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.rocketmq.common.UtilAll;
 import org.apache.rocketmq.store.kv.CompactionStore;
@@ -48,13 +47,15 @@ final class LogDirectories {
                 .toList();
     }
 
-    /** For a log that is closed. A crash between the two moves of a log leaves a hole at its beginning. */
-    Optional<TornLogCheck.Hole> firstHole(QueueId id) throws IOException {
+    CompactionFiles filesOf(QueueId id) {
         List<Path> parts = partsOf(home, id);
-        return TornLogCheck.firstHole(parts.get(0), parts.get(1));
+        return new CompactionFiles(parts.get(0), parts.get(1));
     }
 
-    /** Replaces a closed log by a copy of what precedes the hole, and returns the new place of the original. */
+    /**
+     * Replaces a closed log by a copy of what precedes the hole, and returns the new place of the original. A crash between the two
+     * moves of a log leaves a hole at its beginning.
+     */
     Path truncate(QueueId id, TornLogCheck.Hole hole) throws IOException {
         List<Path> parts = partsOf(home, id);
         Path draft = newDraft();
@@ -108,17 +109,6 @@ final class LogDirectories {
 
     Path newDraft() throws IOException {
         return Files.createTempDirectory(Files.createDirectories(root.resolve("drafts")), "");
-    }
-
-    /**
-     * Deletes the files that a compaction has replaced. RocketMQ only renames a file that a consumer is reading, and then cannot load
-     * the log. That consumer keeps its mapping.
-     */
-    void removeReplacedFiles(QueueId id) {
-        partsOf(home, id).stream()
-                .flatMap(part -> Stream.ofNullable(part.toFile().listFiles((_, name) -> name.endsWith(".delete"))))
-                .flatMap(Stream::of)
-                .forEach(UtilAll::deleteFile);
     }
 
     void removeDrafts() {

@@ -28,7 +28,7 @@ final class TornLogCheck {
 
     private final Path log;
     private final Path index;
-    private long bytesToCheck = UNSYNCED_BYTES;
+    private long bytesToCheck;
 
     /** The intact part of a log: all files before this one, and so many bytes of this file and of its index file. */
     record Hole(String file, long logBytes, long indexBytes) {}
@@ -36,18 +36,27 @@ final class TornLogCheck {
     /** Names a message by its position in the whole log. The size is 0 if the entry is missing or torn. */
     private record Entry(long position, int size) {}
 
-    private TornLogCheck(Path log, Path index) {
+    private TornLogCheck(Path log, Path index, long bytesToCheck) {
         this.log = log;
         this.index = index;
+        this.bytesToCheck = bytesToCheck;
     }
 
     /** Takes the two directories, which need not exist. */
     static Optional<Hole> firstHole(Path log, Path index) throws IOException {
-        TornLogCheck check = new TornLogCheck(log, index);
+        return new TornLogCheck(log, index, UNSYNCED_BYTES).firstHole();
+    }
+
+    /** Reads all messages. */
+    static Optional<Hole> firstHoleAnywhere(Path log, Path index) throws IOException {
+        return new TornLogCheck(log, index, Long.MAX_VALUE).firstHole();
+    }
+
+    private Optional<Hole> firstHole() throws IOException {
         List<String> files = fileNames(log, index);
         Optional<Hole> first = Optional.empty();
         for (int i = files.size() - 1; i >= 0; i--) {
-            Optional<Hole> hole = check.firstHoleIn(files.get(i), i == files.size() - 1);
+            Optional<Hole> hole = firstHoleIn(files.get(i), i == files.size() - 1);
             first = hole.isPresent() ? hole : first;
         }
         return first;
@@ -92,7 +101,7 @@ final class TornLogCheck {
 
     /** Whatever tore this place may have reached further back. */
     private Optional<Hole> found(Hole hole) {
-        bytesToCheck = UNSYNCED_BYTES;
+        bytesToCheck = Math.max(bytesToCheck, UNSYNCED_BYTES);
         return Optional.of(hole);
     }
 

@@ -60,6 +60,13 @@ class TornLogCheckTest {
     }
 
     @Test
+    void aCheckOfAllMessagesContinuesFarBeforeAHole() throws IOException {
+        tear(2);
+        tear(28);
+        assertEquals(Optional.of(holeAt(2)), TornLogCheck.firstHoleAnywhere(log, index));
+    }
+
+    @Test
     void theLastMessageOfAnOlderFileIsRead() throws IOException {
         tear(9);
         assertEquals(Optional.of(holeAt(9)), TornLogCheck.firstHole(log, index));

@@ -277,6 +277,51 @@ class CompactedTopicsTest extends StoreScenario {
         assertTrue(Files.notExists(master.folder().resolve("compaction/discarded")));
     }
 
+    @Test
+    void aMasterThatIsKilledAtAnyStepOfACompactionKeepsAllKeys() throws Exception {
+        CompactionSteps compaction = recordCompaction();
+        for (int done = 0; done <= compaction.count(); done++) {
+            master.close();
+            compaction.stopAfter(done);
+            master.restart(true);
+
+            String step = "after step " + done;
+            assertEquals(values, latestValues(master), step);
+            assertTrue(Files.notExists(master.folder().resolve("compaction/discarded")), step);
+            assertEquals(List.of(), compaction.leftovers(), step);
+        }
+    }
+
+    /** Lets RocketMQ compact the files 0, 2, 3 and 4 into 0 and 1: one new file takes an old name, and one fills an earlier gap. */
+    private CompactionSteps recordCompaction() throws Exception {
+        put("first", 3);
+        for (int i = 0; i < 8; i++) {
+            put("second", 2);
+        }
+        awaitDispatch();
+        compactUntil(4);
+        put("third", 12);
+        put("fourth", 12);
+        put("last", 3);
+        expire();
+        master.close();
+        Path before = folder.resolve("before");
+        Path directory = master.folder().resolve("compaction");
+        StoreDamage.copy(directory, before);
+        compactUntil(18);
+        master.close();
+        Path after = folder.resolve("after");
+        StoreDamage.copy(directory, after);
+        return new CompactionSteps(before, after, directory);
+    }
+
+    private void compactUntil(int messagesLeft) throws Exception {
+        start(master, 20);
+        soon(() -> assertTrue(messages(master).size() <= messagesLeft, "replaced values are dropped"));
+        start(master, NEVER_MS);
+        master.lead(++epoch, Set.of(1L));
+    }
+
     /** Names the part of a file that has not reached the disk. */
     enum Loss {
         /** Its last record, and all that follows. */

@@ -96,6 +96,10 @@ final class CampaignCluster implements AutoCloseable {
                 .brokerKey("haMaxTimeSlaveNotCatchup", Integer.toString(group.outOfSyncMs()))
                 // Else a full disk expires all but the newest file of the log.
                 .brokerKey("cleanFileForciblyEnable", "false");
+        if (group.wasPair()) {
+            // The pair brings its own stores, and any other replica is new.
+            builder.emptyStores();
+        }
         if (!group.losesNothing()) {
             // Its timer stays empty, and RocketMQ would compare 38 MB each second: a third of a broker's CPU.
             builder.brokerKey("timerFlushIntervalMs", "30000");

@@ -1,5 +1,7 @@
 package io.mqcontroller.it.campaign;
 
+import io.mqcontroller.aged.AgedStore;
+import io.mqcontroller.aged.Trait;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
 import io.mqcontroller.it.client.ClientProcess;
@@ -32,7 +34,11 @@ final class PlainPair {
         BrokerKind kindOfSlave = slave.kind();
         configure(master, "false", "0", "ASYNC_MASTER");
         configure(slave, "false", "1", "SLAVE");
+        // Epochs would tell the controllers and the replicas what such a pair cannot.
+        AgedStore past = AgedStore.small(Broker.LOG_FILE_BYTES, System.currentTimeMillis())
+                .without(Trait.MANY_EPOCHS);
         List.of(master, slave).forEach(broker -> {
+            broker.beginWith(past);
             broker.use(BrokerKind.UNMODIFIED);
             broker.start();
         });

@@ -113,6 +113,15 @@ class StoreRoleSwitchTest extends StoreScenario {
         assertReplicates(first, second);
     }
 
+    @Test
+    void aConnectedSlaveLearnsTheNewEpochOfTheSameMaster() throws Exception {
+        first.leadOn(2);
+        second.follow(first, 2);
+
+        assertReplicates(first, second);
+        assertEquals(first.epochsWithMessages(), second.epochsWithMessages());
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"before lead", "lead", "start services", "announce master 2"})
     void aFailedPromotionCanBeRepeated(String step) throws Exception {

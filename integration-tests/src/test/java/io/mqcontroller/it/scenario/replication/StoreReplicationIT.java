@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * The agent's tests of RocketMQ's stores, with the stores of each release: they need Apache's own libraries, which the agent's module
  * does not have. {@code -Dit.upgrades=200} tries more random upgrades, {@code -Dit.failovers=200} more random failovers, and
- * {@code -Dit.lifecycles=2000} more lifecycles. {@code -Dseed=N} replays a seed.
+ * {@code -Dit.lifecycles=2000} more lifecycles. {@code -Dseed=N} replays a seed, and {@code -Dit.storeTest=CLASS} runs one class.
  */
 @Tag("exclusive")
 class StoreReplicationIT {
@@ -74,7 +74,7 @@ class StoreReplicationIT {
                 classPath(version),
                 "org.junit.platform.console.ConsoleLauncher",
                 "execute",
-                "--include-classname=.*",
+                "--include-classname=.*" + System.getProperty("it.storeTest", ""),
                 "--select-package=io.mqcontroller.agent.rocketmq",
                 "--include-tag=stores",
                 "--fail-if-no-tests",

@@ -61,7 +61,7 @@ enum PartialFault {
         site.note(broker, offset);
         site.clocks().set(broker.host(), offset);
         sleep(Duration.ofSeconds(5));
-        site.switchOverToOrFrom(broker);
+        site.moveMasterToOrFrom(broker);
         sleep(Duration.ofSeconds(5));
         site.clocks().set(broker.host(), Duration.ZERO);
     }),

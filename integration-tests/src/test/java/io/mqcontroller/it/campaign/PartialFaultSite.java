@@ -76,14 +76,16 @@ record PartialFaultSite(Network network, Disks disks, WallClocks clocks, Referen
                         report -> report.contains(code));
     }
 
-    void switchOverToOrFrom(Broker broker) {
+    void moveMasterToOrFrom(Broker broker) {
         cluster.servers().awaitAllInSync();
-        Broker next = broker == cluster.servers().master() ? cluster.slaves().get(0) : broker;
-        cluster.mqctl(
-                "group",
-                "switchover",
-                cluster.servers().groupName(),
-                "--to=" + next.id().orElseThrow());
+        String group = cluster.servers().groupName();
+        if (broker == cluster.servers().master()) {
+            long next = cluster.slaves().get(0).id().orElseThrow();
+            cluster.mqctl("group", "switchover", group, "--to=" + next);
+        } else {
+            // A switchover rejects a slave whose clock is wrong.
+            cluster.mqctl("group", "elect", group, "--to=" + broker.id().orElseThrow(), "--yes");
+        }
     }
 
     @Override

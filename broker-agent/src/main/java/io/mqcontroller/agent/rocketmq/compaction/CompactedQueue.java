@@ -3,12 +3,12 @@ package io.mqcontroller.agent.rocketmq.compaction;
 import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
 import io.mqcontroller.agent.rocketmq.queues.QueueId;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.DefaultMessageStore;
@@ -56,9 +56,7 @@ final class CompactedQueue {
         this.directories = directories;
         this.id = id;
         CompactionFiles files = directories.filesOf(id);
-        Optional<TornLogCheck.Hole> hole = files.recover()
-                ? TornLogCheck.firstHoleAnywhere(files.log(), files.index())
-                : TornLogCheck.firstHole(files.log(), files.index());
+        Optional<TornLogCheck.Hole> hole = files.recover();
         if (hole.isPresent()) {
             forgetCompactions();
             LOG.warn(
@@ -68,8 +66,7 @@ final class CompactedQueue {
                     hole.get().file());
         }
         // Only now: in a torn log they may be the last copies, and are set aside with it.
-        files.removeOutput();
-        files.removeReplaced();
+        files.removeLeftovers();
         log = new OpenLog(store, home, id);
         next = log.end();
         complete = directories.isComplete(id);
@@ -84,21 +81,22 @@ final class CompactedQueue {
         }
     }
 
+    /** For one thread at a time. */
     void compact() {
-        use(open -> {
-            open.compact();
-            directories.filesOf(id).removeReplaced();
-        });
+        try {
+            under(lock.readLock(), () -> {
+                log.compact();
+                directories.filesOf(id).removeLeftovers();
+            });
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     void flush(int leastPages) {
-        use(open -> open.flush(leastPages));
-    }
-
-    private void use(Consumer<OpenLog> use) {
         lock.readLock().lock();
         try {
-            use.accept(log);
+            log.flush(leastPages);
         } finally {
             lock.readLock().unlock();
         }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.rocketmq.common.UtilAll;
 import org.jspecify.annotations.NullMarked;
@@ -24,22 +25,20 @@ record CompactionFiles(Path log, Path index) {
     private static final String REPLACED = ".delete";
 
     /**
-     * Undoes or completes the replacement in a closed log. A crash in here leaves a state that RocketMQ could have left too.
-     *
-     * @return whether the index now has files that a power cut may have torn anywhere
+     * Undoes or completes the replacement in a closed log, and returns the log's first hole. A crash in here leaves a state that
+     * RocketMQ could have left too.
      */
-    boolean recover() throws IOException {
+    Optional<TornLogCheck.Hole> recover() throws IOException {
         List<String> newIndex = TornLogCheck.fileNames(index.resolve(OUTPUT));
-        if (newIndex.isEmpty()) {
-            return false;
-        }
-        boolean logIsReplaced = TornLogCheck.fileNames(log.resolve(OUTPUT)).isEmpty();
-        if (logIsReplaced) {
-            replaceIndex(newIndex);
-        } else {
+        if (!newIndex.isEmpty()) {
+            if (TornLogCheck.fileNames(log.resolve(OUTPUT)).isEmpty()) {
+                replaceIndex(newIndex);
+                // The new index was not synced, so a power cut may have torn it anywhere.
+                return TornLogCheck.firstHoleAnywhere(log, index);
+            }
             restoreLog(newIndex);
         }
-        return logIsReplaced;
+        return TornLogCheck.firstHole(log, index);
     }
 
     private void restoreLog(List<String> newFiles) throws IOException {
@@ -71,8 +70,14 @@ record CompactionFiles(Path log, Path index) {
         }
     }
 
-    /** For a closed log. The next compaction would write into these files, and keep their bytes beyond its own. */
-    void removeOutput() throws IOException {
+    /** While no compaction runs. */
+    void removeLeftovers() throws IOException {
+        removeOutput();
+        removeReplaced();
+    }
+
+    /** The next compaction would write into these files, and keep their bytes beyond its own. */
+    private void removeOutput() throws IOException {
         // The index's first: without the log's output, it would count as that of a replaced log.
         for (Path part : List.of(index, log)) {
             if (Files.exists(part.resolve(OUTPUT))) {
@@ -83,7 +88,7 @@ record CompactionFiles(Path log, Path index) {
     }
 
     /** RocketMQ only renames a file that a consumer is reading, and then cannot load the log. That consumer keeps its mapping. */
-    void removeReplaced() {
+    private void removeReplaced() {
         Stream.of(log, index)
                 .flatMap(part -> Stream.ofNullable(part.toFile().listFiles((_, name) -> name.endsWith(REPLACED))))
                 .flatMap(Stream::of)

@@ -8,7 +8,6 @@ import java.util.List;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.GetMessageResult;
 import org.apache.rocketmq.store.MappedFileQueue;
-import org.apache.rocketmq.store.kv.CompactionLog;
 import org.apache.rocketmq.store.kv.CompactionStore;
 
 /** Reads and appends to one of RocketMQ's compaction logs. One thread at a time may append. */
@@ -18,13 +17,13 @@ final class OpenLog implements MessageSource {
 
     private final DefaultMessageStore store;
     private final QueueId id;
-    private final CompactionLog log;
+    private final CheckedCompactionLog log;
 
     /** @param home names the directories. A log that does not exist gets its files with its first message. */
     OpenLog(DefaultMessageStore store, CompactionStore home, QueueId id) throws IOException {
         this.store = store;
         this.id = id;
-        log = new CompactionLog(store, home, id.topic(), id.number());
+        log = new CheckedCompactionLog(store, home, id);
         CompactionInternals.load(log);
         // RocketMQ leaves the index of files empty, and would skip the older files once it has indexed a newer one.
         log.getCQ().refresh();
@@ -97,7 +96,7 @@ final class OpenLog implements MessageSource {
     }
 
     void compact() {
-        CompactionInternals.compact(log);
+        log.compact();
     }
 
     /** RocketMQ's own flush writes one file at a time, and loses its place in the gaps between files. */

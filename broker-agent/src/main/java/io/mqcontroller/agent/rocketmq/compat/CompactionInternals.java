@@ -4,6 +4,7 @@ import io.mqcontroller.agent.rocketmq.compat.CompatibilityTable.Hidden;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.PutMessageLock;
 import org.apache.rocketmq.store.kv.CompactionLog;
 import org.apache.rocketmq.store.kv.CompactionStore;
 
@@ -32,6 +33,23 @@ public final class CompactionInternals {
         }
         AtomicReference<Enum> state = (AtomicReference<Enum>) HiddenAccess.get(Hidden.COMPACTION_STATE, log);
         state.set(Enum.valueOf(state.get().getDeclaringClass(), "NORMAL"));
+    }
+
+    /** For a log that is not yet in use. The action runs on the writer's thread, also for each message that a compaction keeps. */
+    public static void beforeEachWrite(CompactionLog log, Runnable action) {
+        PutMessageLock lock = (PutMessageLock) HiddenAccess.get(Hidden.COMPACTION_WRITE_LOCK, log);
+        HiddenAccess.set(Hidden.COMPACTION_WRITE_LOCK, log, new PutMessageLock() {
+            @Override
+            public void lock() {
+                action.run();
+                lock.lock();
+            }
+
+            @Override
+            public void unlock() {
+                lock.unlock();
+            }
+        });
     }
 
     public static void compact(CompactionLog log) {

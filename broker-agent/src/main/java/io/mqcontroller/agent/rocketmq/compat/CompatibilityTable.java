@@ -201,6 +201,7 @@ public final class CompatibilityTable {
         COMPACTION_STORE_OF_SERVICE(
                 "store/kv/CompactionService", "compactionStore", type(COMPACTION_LOGS), Feature.COMPACTION),
         COMPACTION_STATE(COMPACTION_LOG, "state", "Ljava/util/concurrent/atomic/AtomicReference;", Feature.COMPACTION),
+        COMPACTION_WRITE_LOCK(COMPACTION_LOG, "putMessageLock", type("store/PutMessageLock"), Feature.COMPACTION),
         LOAD_COMPACTION_LOG(COMPACTION_LOG, "initLogAndCq", "(Z)V", Feature.COMPACTION),
         COMPACT(COMPACTION_LOG, "doCompaction", "()V", Feature.COMPACTION),
 
@@ -373,6 +374,8 @@ public final class CompatibilityTable {
                     overrides(
                             ROCKETMQ + COMPACTION_LOGS,
                             "load doDispatch getMessage flush getCompactionLogPath getCompactionCqPath"),
+                    overrides(ROCKETMQ + COMPACTION_LOG, "putEndMessage"),
+                    overrides(ROCKETMQ + "store/PutMessageLock", "lock unlock"),
                     overrides(
                             ROCKETMQ + "store/queue/ConsumeQueueStore",
                             "destroy load recoverOffsetTable truncateDirty correctMinOffset putMessagePositionInfoWrapper"),
@@ -701,6 +704,7 @@ public final class CompatibilityTable {
                     overrides(ROCKETMQ + STORE + "$CleanCommitLogService", "deleteExpiredFiles isSpaceToDelete"),
                     overrides(ROCKETMQ + "store/AllocateMappedFileService", "mmapOperation"),
                     overrides(ROCKETMQ + "store/ConsumeQueue", "recover putMessagePositionInfo"),
+                    overrides(ROCKETMQ + COMPACTION_LOG, "compaction asyncPutMessage replaceFiles replaceCqFiles"),
                     overrides(ROCKETMQ + HA_SENDER, "run buildTransferHeaderBuffer transferToSlave"),
                     overrides(ROCKETMQ + HA_RECEIVER + "$HAServerReader", "processReadResult"),
                     overrides(ROCKETMQ + HA_CLIENT, "doTruncate transferFromMaster reportSlaveOffset"),

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.rocketmq.compaction.CompactedTopics;
+import io.mqcontroller.agent.rocketmq.compaction.Compactions;
+import io.mqcontroller.agent.rocketmq.queues.QueueId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -28,6 +30,7 @@ import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.store.GetMessageResult;
 import org.apache.rocketmq.store.PutMessageStatus;
+import org.apache.rocketmq.store.kv.CompactionLog;
 import org.apache.rocketmq.store.queue.BatchConsumeQueue;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.BeforeEach;
@@ -277,6 +280,31 @@ class CompactedTopicsTest extends StoreScenario {
         assertTrue(Files.notExists(master.folder().resolve("compaction/discarded")));
     }
 
+    /** A directory takes the name of the output's second file, as a stand-in for a lack of space or of file descriptors. */
+    @ParameterizedTest
+    @CsvSource({"compactionLog", "compactionCq"})
+    void aCompactionThatCannotCreateAFileKeepsAllKeysAndLeavesNothing(String directory) throws Exception {
+        put("old", 25);
+        awaitDispatch();
+        Path part = master.folder().resolve("compaction/" + directory + "/t/0");
+        Path output = part.resolve(CompactionLog.COMPACTING_SUB_FOLDER);
+        try (Stream<Path> files = Files.list(part)) {
+            Files.createDirectories(
+                    output.resolve(files.sorted().toList().get(1).getFileName()));
+        }
+
+        compact();
+        assertEquals(values, latestValues(master));
+        assertTrue(Files.notExists(output));
+
+        put("new", 25);
+        awaitDispatch();
+        compact();
+        assertTrue(messages(master).size() < 50, "replaced values are dropped");
+        start(master, NEVER_MS);
+        assertEquals(values, latestValues(master));
+    }
+
     @Test
     void aMasterThatIsKilledAtAnyStepOfACompactionKeepsAllKeys() throws Exception {
         CompactionSteps compaction = recordCompaction();
@@ -299,7 +327,7 @@ class CompactedTopicsTest extends StoreScenario {
             put("second", 2);
         }
         awaitDispatch();
-        compactUntil(4);
+        compact();
         put("third", 12);
         put("fourth", 12);
         put("last", 3);
@@ -308,18 +336,27 @@ class CompactedTopicsTest extends StoreScenario {
         Path before = folder.resolve("before");
         Path directory = master.folder().resolve("compaction");
         StoreDamage.copy(directory, before);
-        compactUntil(18);
+        start(master, NEVER_MS);
+        compact();
         master.close();
         Path after = folder.resolve("after");
         StoreDamage.copy(directory, after);
+        assertEquals(List.of(0L, 2L, 3L, 4L, 5L), fileNumbers(before));
+        assertEquals(List.of(0L, 1L, 5L), fileNumbers(after));
         return new CompactionSteps(before, after, directory);
     }
 
-    private void compactUntil(int messagesLeft) throws Exception {
-        start(master, 20);
-        soon(() -> assertTrue(messages(master).size() <= messagesLeft, "replaced values are dropped"));
-        start(master, NEVER_MS);
-        master.lead(++epoch, Set.of(1L));
+    private static List<Long> fileNumbers(Path compaction) throws IOException {
+        try (Stream<Path> files = Files.list(compaction.resolve("compactionLog/t/0"))) {
+            return files.sorted()
+                    .map(file -> Long.parseLong(file.getFileName().toString())
+                            / file.toFile().length())
+                    .toList();
+        }
+    }
+
+    private void compact() {
+        Compactions.runOnce(master.store(), new QueueId(TOPIC, 0));
     }
 
     /** Names the part of a file that has not reached the disk. */

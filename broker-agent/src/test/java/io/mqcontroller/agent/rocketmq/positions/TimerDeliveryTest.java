@@ -172,9 +172,9 @@ class TimerDeliveryTest extends BrokerScenario {
     @Test
     void aMessageAboveThisReplicasLimitIsScheduledAndDelivered() throws IOException {
         String large = "x".repeat(3_000);
-        send(large, 1_000, Map.of());
+        send(large, HOUR_MS / 2, Map.of());
         follow(1, timer.getCurrReadTimeMs());
-        send(large, 1_000, Map.of());
+        send(large, HOUR_MS / 2, Map.of());
         stopTimer();
         // Sizes the buffers.
         int limit = store.getMessageStoreConfig().getMaxMessageSize();
@@ -184,7 +184,7 @@ class TimerDeliveryTest extends BrokerScenario {
 
         scheduler.lead();
 
-        offsetMs.addAndGet(10_000);
+        offsetMs.addAndGet(HOUR_MS);
         assertDelivered(large, large);
     }
 
@@ -210,7 +210,11 @@ class TimerDeliveryTest extends BrokerScenario {
             append("other", Map.of("filler", "x".repeat(2_000)));
         }
         awaitDispatch();
-        assertEquals(1, store.getCommitLog().deleteExpiredFile(0, 0, 0, true, 1));
+        // RocketMQ skips a file that another thread holds.
+        within("the first file is deleted").until(() -> {
+            store.getCommitLog().deleteExpiredFile(0, 0, Long.MAX_VALUE, true, 1);
+            return store.getMinPhyOffset() > 0;
+        });
 
         offsetMs.addAndGet(HOUR_MS);
 

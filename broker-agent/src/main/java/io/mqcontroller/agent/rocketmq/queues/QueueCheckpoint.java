@@ -20,10 +20,17 @@ import org.jspecify.annotations.NullMarked;
  * @param closedAt the end of the commit log when the store was closed, or {@link #OPEN}
  * @param syncedUntil the entries of all messages before this position were on the disk; empty up to release 0.5.0, which reads only the
  *     file's first block
+ * @param outlived the positions of deletions at or after {@code asOf} that precede the checkpoint, for queues without unexpired messages.
+ *     A log that has lost its end leaves such records. Empty up to release 0.6.0, which ignores this third block
  */
 @NullMarked
 record QueueCheckpoint(
-        long asOf, long writtenAtWallMs, long closedAt, Map<QueueId, QueueState> states, OptionalLong syncedUntil) {
+        long asOf,
+        long writtenAtWallMs,
+        long closedAt,
+        Map<QueueId, QueueState> states,
+        OptionalLong syncedUntil,
+        Map<QueueId, Long> outlived) {
     static final long OPEN = Long.MAX_VALUE;
     /** A running store never has an older checkpoint. */
     static final long MAX_AGE_MS = TimeUnit.MINUTES.toMillis(10);
@@ -42,7 +49,8 @@ record QueueCheckpoint(
                 in.readLong(),
                 in.readLong(),
                 QueueProtocol.readStates(in),
-                blocks.size() > 1 ? OptionalLong.of(blocks.get(1).readLong()) : OptionalLong.empty()));
+                blocks.size() > 1 ? OptionalLong.of(blocks.get(1).readLong()) : OptionalLong.empty(),
+                blocks.size() > 2 ? QueueProtocol.readPositions(blocks.get(2)) : Map.of()));
     }
 
     void write(Path file) throws IOException {
@@ -55,8 +63,20 @@ record QueueCheckpoint(
         }));
         if (syncedUntil.isPresent()) {
             blocks.write(CheckedBlocks.encode(FORMAT, out -> out.writeLong(syncedUntil.getAsLong())));
+            if (!outlived.isEmpty()) {
+                blocks.write(CheckedBlocks.encode(FORMAT, out -> QueueProtocol.writePositions(out, outlived)));
+            }
         }
         FileSync.replace(file, blocks.toByteArray());
+    }
+
+    /** The state of a queue, unless its deletion at this position has come later. */
+    QueueState stateAfter(QueueId id, long deletion) {
+        QueueState state = states.getOrDefault(id, QueueState.ABSENT);
+        long existedAt = state.lastPosition() == QueueState.NO_POSITION
+                ? outlived.getOrDefault(id, asOf - 1)
+                : state.lastPosition();
+        return deletion > existedAt ? QueueState.ABSENT : state;
     }
 
     /** Whether the queues had messages, but none before this position. */

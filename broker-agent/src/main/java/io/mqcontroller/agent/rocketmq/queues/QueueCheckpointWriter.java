@@ -146,9 +146,24 @@ final class QueueCheckpointWriter {
                 || syncedUntil != syncedBefore
                 || Math.abs(nowWallMs - writtenAtWallMs) > QueueCheckpoint.MAX_AGE_MS / 2) {
             secureLog();
-            new QueueCheckpoint(asOf, nowWallMs, closedAt, states, OptionalLong.of(syncedUntil)).write(file);
+            new QueueCheckpoint(asOf, nowWallMs, closedAt, states, OptionalLong.of(syncedUntil), outlived(asOf))
+                    .write(file);
             writtenAtWallMs = nowWallMs;
         }
+    }
+
+    private Map<QueueId, Long> outlived(long asOf) {
+        Map<QueueId, Long> outlived = new HashMap<>();
+        states.forEach((id, state) -> {
+            long deletion = queues.deletedBefore(id);
+            // The state is read again after the record, because the queue may have been deleted just now.
+            if (deletion >= asOf
+                    && state.lastPosition() == QueueState.NO_POSITION
+                    && queues.state(id).equals(state)) {
+                outlived.put(id, deletion);
+            }
+        });
+        return outlived;
     }
 
     private long firstUnsynced() {

@@ -65,20 +65,12 @@ final class QueueProtocol {
      */
     record DeletionsRequest(long cursor, Map<QueueId, Long> lacking) {
         static DeletionsRequest read(DataInput in) throws IOException {
-            DeletionsRequest request = new DeletionsRequest(in.readLong(), new HashMap<>());
-            for (int left = in.readInt(); left > 0; left--) {
-                request.lacking.put(QueueId.read(in), in.readLong());
-            }
-            return request;
+            return new DeletionsRequest(in.readLong(), readPositions(in));
         }
 
         void write(DataOutput out) throws IOException {
             out.writeLong(cursor);
-            out.writeInt(lacking.size());
-            for (Map.Entry<QueueId, Long> queue : lacking.entrySet()) {
-                queue.getKey().write(out);
-                out.writeLong(queue.getValue());
-            }
+            writePositions(out, lacking);
         }
     }
 
@@ -145,6 +137,22 @@ final class QueueProtocol {
         for (Map.Entry<QueueId, QueueState> state : states.entrySet()) {
             state.getKey().write(out);
             state.getValue().write(out);
+        }
+    }
+
+    static Map<QueueId, Long> readPositions(DataInput in) throws IOException {
+        Map<QueueId, Long> positions = new HashMap<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            positions.put(QueueId.read(in), in.readLong());
+        }
+        return positions;
+    }
+
+    static void writePositions(DataOutput out, Map<QueueId, Long> positions) throws IOException {
+        out.writeInt(positions.size());
+        for (Map.Entry<QueueId, Long> position : positions.entrySet()) {
+            position.getKey().write(out);
+            out.writeLong(position.getValue());
         }
     }
 

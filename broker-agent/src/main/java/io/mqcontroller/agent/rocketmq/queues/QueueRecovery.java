@@ -75,9 +75,7 @@ record QueueRecovery(DefaultMessageStore store, StoreQueues queues) {
     }
 
     private QueueState expected(QueueId id, QueueCheckpoint checkpoint) {
-        QueueState state = checkpoint.states().getOrDefault(id, QueueState.ABSENT);
-        long existedAt = state.lastPosition() == QueueState.NO_POSITION ? checkpoint.asOf() - 1 : state.lastPosition();
-        return queues.deletedBefore(id) > existedAt ? QueueState.ABSENT : state;
+        return checkpoint.stateAfter(id, queues.deletedBefore(id));
     }
 
     private boolean isIntact(QueueId id, QueueState expected, long asOf) {

@@ -55,7 +55,7 @@ class QueueFormatsGoldenTest {
 
     @Test
     void theCheckpointKeepsItsBytes(@TempDir Path store) throws IOException {
-        QueueCheckpoint checkpoint = new QueueCheckpoint(1, 2, 3, STATES, OptionalLong.empty());
+        QueueCheckpoint checkpoint = new QueueCheckpoint(1, 2, 3, STATES, OptionalLong.empty(), Map.of());
         checkpoint.write(store.resolve("queueCheckpoint"));
 
         assertEquals(Optional.of(checkpoint), QueueCheckpoint.read(store.resolve("queueCheckpoint")));

@@ -40,14 +40,22 @@ class QuietQueueTest extends StoreScenario {
         master.lead(1, Set.of(1L));
         master.write("m", END);
         int expired = (int) (master.ranges().end() / StoreReplica.FILE_BYTES) + 1;
-        while (master.ranges().end() < (expired + 1L) * StoreReplica.FILE_BYTES) {
+        fillUntil((expired + 1L) * StoreReplica.FILE_BYTES);
+        master.expireOpen(expired);
+        rebuilt = new StoreReplica(folder.resolve("2"), 2, replicas);
+        join();
+    }
+
+    private void fillUntil(long position) {
+        while (master.ranges().end() < position) {
             MessageExtBrokerInner message = StoreReplica.message("x".repeat(10_000), Map.of());
             message.setTopic("busy");
             assertTrue(master.store().putMessage(message).isOk());
         }
         StoreReplica.within("the log is dispatched").until(() -> master.store().dispatchBehindBytes() == 0);
-        master.expireOpen(expired);
-        rebuilt = new StoreReplica(folder.resolve("2"), 2, replicas);
+    }
+
+    private void join() throws Exception {
         rebuilt.restart(false);
         rebuilt.follow(master, 1);
         rebuilt.awaitAllOf(master);
@@ -103,11 +111,8 @@ class QuietQueueTest extends StoreScenario {
     void itIsRecordedAgainAfterRocketMqHasEmptiedTheQueues() throws Exception {
         rebuilt.close();
         UtilAll.deleteFile(rebuilt.folder().resolve("commitlog").toFile());
-        rebuilt.restart(false);
-        rebuilt.follow(master, 1);
-        rebuilt.awaitAllOf(master);
 
-        StoreReplica.within("the queues are equal").until(rebuilt.queues().compareNow()::getAsBoolean);
+        join();
 
         assertEquals(OptionalLong.of(END), QuietQueues.endOf(rebuilt.folder().resolve("consumequeue/t/0")));
     }
@@ -122,6 +127,25 @@ class QuietQueueTest extends StoreScenario {
         Files.delete(queue);
 
         rebuilt.restart(false);
+
+        assertEquals(END, rebuilt.store().getMaxOffsetInQueue("t", 0));
+    }
+
+    /** The rebuild records a deletion where the master's log begins, and the power cut puts the end of this log there. */
+    @Test
+    void itSurvivesACrashAfterTheLogHasLostAllThatTheMasterStillHas() throws Exception {
+        fillUntil(master.ranges().end() + StoreReplica.FILE_BYTES);
+        rebuilt.awaitAllOf(master);
+        rebuilt.close();
+        Files.delete(rebuilt.folder().resolve("consumequeue/t/0"));
+        Files.delete(rebuilt.folder().resolve("queueCheckpoint"));
+        master.expireOpen(2);
+        join();
+        rebuilt.lose(master.ranges().begin(), master.ranges().end());
+        assertEquals(END, rebuilt.store().getMaxOffsetInQueue("t", 0));
+
+        rebuilt.kill();
+        rebuilt.restart(true);
 
         assertEquals(END, rebuilt.store().getMaxOffsetInQueue("t", 0));
     }

@@ -1,11 +1,11 @@
 package io.mqcontroller.agent.rocketmq.compaction;
 
 import io.mqcontroller.agent.rocketmq.compat.CompactionInternals;
+import io.mqcontroller.agent.rocketmq.log.MessageHeader;
 import io.mqcontroller.agent.rocketmq.queues.QueueId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
-import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.MappedFileQueue;
 import org.apache.rocketmq.store.kv.CompactionLog;
@@ -58,10 +58,13 @@ final class CheckedCompactionLog extends CompactionLog {
     private static long countMessages(MappedFile file) {
         ByteBuffer bytes = file.sliceByteBuffer();
         long count = 0;
-        for (int at = 0; at < file.getWrotePosition(); at += bytes.getInt(at)) {
-            if (bytes.getInt(at + MessageDecoder.MESSAGE_MAGIC_CODE_POSITION) != MessageDecoder.BLANK_MAGIC_CODE) {
+        int at = 0;
+        while (at < file.getWrotePosition()) {
+            MessageHeader header = new MessageHeader(bytes.position(at));
+            if (!header.isRestOfFile()) {
                 count++;
             }
+            at += header.size();
         }
         return count;
     }

@@ -216,6 +216,11 @@ public final class Broker implements AutoCloseable {
         return process != null && process.isRunning();
     }
 
+    /** Whether its latest output reports a completed start. */
+    public boolean hasBooted() {
+        return process().tail(50).contains("boot success");
+    }
+
     /** The id the controller gave it, from the identity file; nothing before that, and while its disk can't be read. */
     public OptionalLong id() {
         Path identity = store().resolve("brokerIdentity");

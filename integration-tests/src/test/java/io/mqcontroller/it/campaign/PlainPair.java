@@ -42,11 +42,7 @@ final class PlainPair {
             broker.use(BrokerKind.UNMODIFIED);
             broker.start();
         });
-        group.await(
-                "both have started",
-                60,
-                () -> Stream.of(master, slave)
-                        .allMatch(broker -> broker.process().tail(50).contains("boot success")));
+        group.await("both have started", 60, () -> Stream.of(master, slave).allMatch(Broker::hasBooted));
         String topic = TOPIC + "-" + group.groupName();
         String nameServer = group.nameServer().address();
         ClientProcess.createTopic(group.folder(), nameServer, topic, 4, List.of(master.address()));

@@ -70,7 +70,7 @@ class AgedGroupIT {
                             "it responds",
                             120,
                             () -> end(rebuilt, AgedStore.QUIET_TOPIC, 0),
-                            end -> end >= 0 && rebuilt.process().tail(50).contains("boot success")));
+                            end -> end >= 0 && rebuilt.hasBooted()));
         }
     }
 

@@ -71,6 +71,12 @@ class ReleasedStoresIT {
             installBrokers(cluster, unpacked);
 
             cluster.heal();
+            // A new leader presumes that the stored replicas are alive, so the group looks whole before they have
+            // started.
+            cluster.await(
+                    "the brokers have started",
+                    120,
+                    () -> cluster.brokers().stream().allMatch(Broker::hasBooted));
 
             GroupView group = cluster.awaitAllInSync();
             assertEquals(Set.of(1L, 2L), group.inSync());

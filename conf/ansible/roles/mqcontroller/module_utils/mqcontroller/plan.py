@@ -207,6 +207,7 @@ MQCTL_CONTEXTS={quote(str(state.work / 'contexts'))} exec {quote(str(inventory.h
 {HEADER}. Runs mqadmin as this cluster's administrator.
 export JAVA_HOME="${{JAVA_HOME:-/usr}}" ROCKETMQ_HOME={quote(str(rocketmq))} NAMESRV_ADDR={quote(inventory.namesrv_addr)}
 export JAVA_OPT={quote(f'-Dtls.enable=true -Dtls.config.file={tls}')}
+JAVA_OPT="$JAVA_OPT -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"
 exec sh "$ROCKETMQ_HOME/bin/mqadmin" "$@"
 ''', 0o755),
         write(tls, read(state.operator / 'tls.properties').replace(f'{ETC}/', f'{state.secured}/')),

@@ -4,6 +4,7 @@ import static io.mqcontroller.it.manual.Site.BROKERS;
 import static io.mqcontroller.it.manual.Site.CONTROLLERS;
 import static io.mqcontroller.it.manual.Site.GROUP;
 import static io.mqcontroller.it.manual.Site.WORKSTATION;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.mqcontroller.it.application.ShortTimers;
 import io.mqcontroller.it.controller.ControllerCluster;
@@ -50,6 +51,7 @@ public final class Installation {
         startNameServers();
         startBrokers(GROUP, BROKERS, Replicas.THREE_IN_SYNC);
         sendAndConsume();
+        assertMqadminPrintsNoWarning();
         createUser(application);
     }
 
@@ -151,6 +153,11 @@ public final class Installation {
         steps.next("updateTopic").until("success");
         steps.next("sendMessage").until("SEND_OK");
         steps.next("consumeMessage").until("BODY: hello");
+    }
+
+    void assertMqadminPrintsNoWarning() {
+        String output = site.await(WORKSTATION, "mqadmin topicList", "^greetings");
+        assertFalse(output.contains("WARNING"), output);
     }
 
     void createUser(Application application) {

@@ -81,6 +81,7 @@ class PlaybookIT {
         site.run(SPARE, "cat /etc/sysctl.d/60-mqbroker.conf; ls /data/controller", "(?s)vm.max_map_count=655360.*raft");
         site.await(WORKSTATION, "mqadmin consumerProgress", Application.NAME + "-push");
         site.await(WORKSTATION, "mqadmin brokerStatus -c DefaultCluster", "putTps");
+        installation.assertMqadminPrintsNoWarning();
         assertPrometheusScrapes();
         runRunbooks();
         application.assertNoSendFailedIn("upgrade");

@@ -1,5 +1,6 @@
 package io.mqcontroller.it.campaign;
 
+import io.mqcontroller.aged.AgedStore;
 import io.mqcontroller.it.application.ShortTimers;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
@@ -99,6 +100,8 @@ final class CampaignCluster implements AutoCloseable {
         if (group.wasPair()) {
             // The pair brings its own stores, and any other replica is new.
             builder.emptyStores();
+        } else if (oldRelease.isPresent()) {
+            builder.stores(AgedStore::forPreviousRelease);
         }
         if (!group.losesNothing()) {
             // Its timer stays empty, and RocketMQ would compare 38 MB each second: a third of a broker's CPU.

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.aged.AgedStore;
-import io.mqcontroller.aged.Trait;
 import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.application.ReferenceCluster;
 import io.mqcontroller.it.application.ShortTimers;
@@ -44,11 +43,6 @@ class SecuredUpgradeIT {
 
     private TestCluster cluster;
 
-    /** 0.6.0 fails to start on a store with an expired first file, a pending retry and a saved range. */
-    private static AgedStore forPreviousRelease(AgedStore aged) {
-        return aged.without(Trait.EXPIRED_FIRST_FILE);
-    }
-
     /**
      * Takes a group from plaintext to enforced TLS and back, by rolling restarts. On the way each build hands over to the other.
      */
@@ -60,7 +54,7 @@ class SecuredUpgradeIT {
                 .longTimeouts()
                 .brokerKey("replicationTls", "permissive")
                 .brokerKey("relaySendsAtStopMillis", AgentFailover.RELAY_AT_STOP_MS)
-                .stores(SecuredUpgradeIT::forPreviousRelease);
+                .stores(AgedStore::forPreviousRelease);
         List<String> options = new ArrayList<>(ShortTimers.CLIENTS);
         options.addAll(ReferenceApplication.RECOMMENDED_SETTINGS);
         try (ReferenceCluster mixed = ReferenceCluster.startSecured(builder, secured -> {
@@ -150,7 +144,7 @@ class SecuredUpgradeIT {
     @Test
     void noElectionHappensThatNobodyAskedFor() throws IOException {
         try (TestCluster prepared = TestCluster.of("secured-upgrade")
-                .stores(SecuredUpgradeIT::forPreviousRelease)
+                .stores(AgedStore::forPreviousRelease)
                 .longTimeouts()
                 .version("5.5.0")
                 .agents(2)

@@ -1,5 +1,6 @@
 package io.mqcontroller.benchmark;
 
+import io.mqcontroller.it.controller.ControllerClient;
 import io.mqcontroller.it.controller.ControllerCluster;
 import io.mqcontroller.it.controller.ControllerKind;
 import io.mqcontroller.it.controller.ControllerNode;
@@ -32,7 +33,17 @@ final class Target implements AutoCloseable {
         Target target = new Target(kind, configuration);
         target.controllers.startAll();
         target.awaitReady();
+        // DLedger calls itself the leader before it serves requests.
+        Awaitility.await(kind + " serves requests")
+                .atMost(Duration.ofSeconds(90))
+                .until(target::serves);
         return target;
+    }
+
+    private boolean serves() throws IOException {
+        try (ControllerClient client = controllers.connectToLeader()) {
+            return client.syncStateData("no-such-group").code() == 0;
+        }
     }
 
     ControllerKind kind() {

@@ -33,17 +33,7 @@ final class Target implements AutoCloseable {
         Target target = new Target(kind, configuration);
         target.controllers.startAll();
         target.awaitReady();
-        // DLedger calls itself the leader before it serves requests.
-        Awaitility.await(kind + " serves requests")
-                .atMost(Duration.ofSeconds(90))
-                .until(target::serves);
         return target;
-    }
-
-    private boolean serves() throws IOException {
-        try (ControllerClient client = controllers.connectToLeader()) {
-            return client.syncStateData("no-such-group").code() == 0;
-        }
     }
 
     ControllerKind kind() {
@@ -77,7 +67,14 @@ final class Target implements AutoCloseable {
         Awaitility.await(kind() + " is ready")
                 .atMost(Duration.ofSeconds(90))
                 .pollInterval(Duration.ofMillis(20))
-                .until(() -> controllers.isReady() && controllers.leader().isPresent());
+                .until(() -> controllers.isReady() && controllers.leader().isPresent() && leaderServes());
+    }
+
+    /** DLedger calls itself the leader before it serves requests. */
+    private boolean leaderServes() throws IOException {
+        try (ControllerClient client = controllers.connectToLeader()) {
+            return client.syncStateData("no-such-group").code() == 0;
+        }
     }
 
     /** Waits until some controller leads and knows the group. */

@@ -52,7 +52,9 @@ class IdentityFileGoldenTest {
         "0.5.0, b1, c, a, 2",
         "0.5.0, b2, c, a, 1",
         "0.6.0, b1, c, a, 2",
-        "0.6.0, b2, c, a, 1"
+        "0.6.0, b2, c, a, 1",
+        "0.7.0, b1, c, a, 2",
+        "0.7.0, b2, c, a, 1"
     })
     void releasedFilesAreRead(
             String release, String broker, String cluster, String group, long id, @TempDir Path directory)

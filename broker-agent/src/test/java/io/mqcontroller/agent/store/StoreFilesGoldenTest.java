@@ -12,9 +12,11 @@ import io.mqcontroller.raft.compatibility.GoldenFiles;
 import io.mqcontroller.raft.compatibility.ReleasedFiles;
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -68,7 +70,7 @@ class StoreFilesGoldenTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.4.0, 132280, 99190", "0.5.0, 132280, 99190", "0.6.0, 122680, 91990"})
+    @CsvSource({"0.4.0, 132280, 99190", "0.5.0, 132280, 99190", "0.6.0, 122680, 91990", "0.7.0, 122680, 91990"})
     void releasedDeletionsAreRead(String release, long first, long second, @TempDir Path directory) throws IOException {
         new ReleasedFiles(release).unpackBrokers(directory, "b1/deletions");
         assertEquals(
@@ -88,7 +90,7 @@ class StoreFilesGoldenTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0"})
+    @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"})
     void releasedStoresNeedTheirLogAndNoRepair(String release, @TempDir Path directory) throws IOException {
         new ReleasedFiles(release).unpackBrokers(directory, "");
         for (String broker : List.of("b1", "b2")) {
@@ -111,10 +113,23 @@ class StoreFilesGoldenTest {
         }
     }
 
+    /** The released stores have no such queue, so this test writes the attribute as 0.7.0 does. */
     @Test
-    void releasedLabelsIdentifyTheirVolumes(@TempDir Path directory) throws IOException {
+    void aReleasedQueueWithoutFilesKeepsItsEnd(@TempDir Path directory) throws IOException {
         assumeTrue(Files.getFileStore(directory).supportsFileAttributeView("user"), "needs extended attributes");
-        ReleasedFiles files = new ReleasedFiles("0.6.0");
+        new ReleasedFiles("0.7.0").unpackBrokers(directory, "");
+        Path queue = Files.createDirectories(directory.resolve("b1/consumequeue/quiet/0"));
+        Files.setAttribute(queue, "user:mqcontroller.end", "4711".getBytes(StandardCharsets.US_ASCII));
+
+        assertEquals(List.of(queue), QuietQueues.in(StoreFiles.of(keysOf(directory, "b1"))));
+        assertEquals(OptionalLong.of(4711), QuietQueues.endOf(queue));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.6.0", "0.7.0"})
+    void releasedLabelsIdentifyTheirVolumes(String release, @TempDir Path directory) throws IOException {
+        assumeTrue(Files.getFileStore(directory).supportsFileAttributeView("user"), "needs extended attributes");
+        ReleasedFiles files = new ReleasedFiles(release);
         files.unpackBrokers(directory, "");
         files.restoreLabels(directory);
         StoreFiles store = StoreFiles.of(keysOf(directory, "b1"));

@@ -82,7 +82,7 @@ class TableFormatsGoldenTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.4.0", "0.5.0", "0.6.0"})
+    @ValueSource(strings = {"0.4.0", "0.5.0", "0.6.0", "0.7.0"})
     void releasedJournalsAreRead(String release, @TempDir Path directory) throws IOException {
         new ReleasedFiles(release).unpackBrokers(directory, "b1/config/");
         assertTrue(new TableJournal(directory.resolve("b1/config/topics.journal"))

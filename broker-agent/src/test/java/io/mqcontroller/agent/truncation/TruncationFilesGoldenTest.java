@@ -61,7 +61,8 @@ class TruncationFilesGoldenTest {
         "0.3.0, 20261228-063034-from-99190",
         "0.4.0, 20261230-211232-from-99190",
         "0.5.0, 20270102-040822-from-99190",
-        "0.6.0, 20270104-182848-from-91990"
+        "0.6.0, 20270104-182848-from-91990",
+        "0.7.0, 20270109-110640-from-91990"
     })
     void releasedTailsAreRead(String release, String id, @TempDir Path directory) throws IOException {
         new ReleasedFiles(release).unpackBrokers(directory, "b1/cut-off/");
@@ -88,7 +89,9 @@ class TruncationFilesGoldenTest {
         "0.5.0, b1, 148570",
         "0.5.0, b2, 148570",
         "0.6.0, b1, 137770",
-        "0.6.0, b2, 137770"
+        "0.6.0, b2, 137770",
+        "0.7.0, b1, 137770",
+        "0.7.0, b2, 137770"
     })
     void releasedWatermarksAreRead(String release, String broker, long offset, @TempDir Path directory)
             throws IOException {

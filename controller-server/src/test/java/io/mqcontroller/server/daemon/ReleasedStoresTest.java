@@ -59,7 +59,7 @@ class ReleasedStoresTest {
     private static final String LIFECYCLES = "0.5.0-lifecycles";
 
     static Stream<ReleasedFiles> releases() {
-        return Stream.of("0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", LIFECYCLES, "0.6.0")
+        return Stream.of("0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", LIFECYCLES, "0.6.0", "0.7.0")
                 .map(ReleasedFiles::new);
     }
 
@@ -106,7 +106,7 @@ class ReleasedStoresTest {
 
     /** Earlier releases saved no history. */
     @ParameterizedTest
-    @ValueSource(strings = {"0.3.0", "0.4.0", "0.5.0", "0.6.0"})
+    @ValueSource(strings = {"0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"})
     void theHistoryIsRestored(String release, @TempDir Path directory) throws Exception {
         new ReleasedFiles(release).unpackControllers(directory);
         List<String> facts = new ArrayList<>();

@@ -41,7 +41,13 @@ class ComparisonFormatsGoldenTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.2.0, 0x214bcdb0", "0.3.0, 0x8238f19b", "0.4.0, 0x99cf6acd", "0.5.0, 0xcd5f04b3", "0.6.0, 0x10c8568b"
+    @CsvSource({
+        "0.2.0, 0x214bcdb0",
+        "0.3.0, 0x8238f19b",
+        "0.4.0, 0x99cf6acd",
+        "0.5.0, 0xcd5f04b3",
+        "0.6.0, 0x10c8568b",
+        "0.7.0, 0xdb1d8fad"
     })
     void releasedChecksumsAreRead(String release, long firstChecksum, @TempDir Path directory) throws IOException {
         new ReleasedFiles(release).unpackBrokers(directory, "b1/logChecksums/");

@@ -15,6 +15,8 @@ import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @NullMarked
 class ProgressHistoryTest {
@@ -95,9 +97,10 @@ class ProgressHistoryTest {
         return new Progress(Map.of(LEVEL, queueOffset));
     }
 
-    @Test
-    void theReleasedFileIsRead(@TempDir Path directory) throws IOException {
-        new ReleasedFiles("0.6.0").unpackBrokers(directory, "b1/checkpoint-progress");
+    @ParameterizedTest
+    @ValueSource(strings = {"0.6.0", "0.7.0"})
+    void theReleasedFileIsRead(String release, @TempDir Path directory) throws IOException {
+        new ReleasedFiles(release).unpackBrokers(directory, "b1/checkpoint-progress");
 
         history.load(directory.resolve("b1/checkpoint-progress"), 0);
 

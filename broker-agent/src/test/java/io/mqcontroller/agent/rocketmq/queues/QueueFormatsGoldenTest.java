@@ -82,7 +82,9 @@ class QueueFormatsGoldenTest {
         "0.5.0, b1/queueCheckpoint, 148570,",
         "0.5.0, b2/queueCheckpoint, 148570,",
         "0.6.0, b1/queueCheckpoint, 137770, 91990",
-        "0.6.0, b2/queueCheckpoint, 137770, 137770"
+        "0.6.0, b2/queueCheckpoint, 137770, 137770",
+        "0.7.0, b1/queueCheckpoint, 137770, 91990",
+        "0.7.0, b2/queueCheckpoint, 137770, 91990"
     })
     void releasedCheckpointsAreRead(
             String release, String file, long closedAt, @Nullable Long syncedUntil, @TempDir Path directory)

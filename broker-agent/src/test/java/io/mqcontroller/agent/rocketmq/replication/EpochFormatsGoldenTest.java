@@ -54,7 +54,9 @@ class EpochFormatsGoldenTest {
         "0.5.0, b1, 0-0 1-99190 2-132080",
         "0.5.0, b2, 0-0 1-99190 2-132080",
         "0.6.0, b1, 0-0 1-91990 2-122480",
-        "0.6.0, b2, 0-0 1-91990 2-122480"
+        "0.6.0, b2, 0-0 1-91990 2-122480",
+        "0.7.0, b1, 0-0 1-91990 2-122480",
+        "0.7.0, b2, 0-0 1-91990 2-122480"
     })
     void releasedFilesHaveTheCurrentFormat(String release, String broker, String epochs, @TempDir Path directory)
             throws IOException {

@@ -48,7 +48,9 @@ class ReleasedStoresIT {
                 Arguments.of("0.4.0", List.of(100, 96, 100, 101), false),
                 Arguments.of("0.5.0", List.of(97, 100, 100, 100), false),
                 Arguments.of("0.6.0", List.of(99, 100, 101, 100), false),
-                Arguments.of("0.6.0", List.of(99, 100, 101, 100), true));
+                Arguments.of("0.6.0", List.of(99, 100, 101, 100), true),
+                Arguments.of("0.7.0", List.of(100, 100, 100, 100), false),
+                Arguments.of("0.7.0", List.of(100, 100, 100, 100), true));
     }
 
     @ParameterizedTest

@@ -51,8 +51,12 @@ public record BrokerConf(Properties properties, List<String> notices) {
 
     /** Reads the file as {@link #read(Path, Set)} does, for a broker whose user has this home directory. */
     public static BrokerConf read(Path file, Set<String> keys, String home) {
+        return parse(file, bytesOf(file), keys, home);
+    }
+
+    static BrokerConf parse(Path file, byte[] bytes, Set<String> keys, String home) {
         List<String> notices = new ArrayList<>();
-        Properties properties = understood(file, bytesOf(file), keys, home, notices);
+        Properties properties = understood(file, bytes, keys, home, notices);
         rejectJoinedLines(file, properties, keys);
         WRITTEN_BY_ROCKETMQ.forEach((key, value) -> {
             if (properties.remove(key, value)) {
@@ -97,7 +101,16 @@ public record BrokerConf(Properties properties, List<String> notices) {
 
     /** Formats a line from which both launchers read this value, whatever the encoding of the file. */
     public static String line(String key, String value) {
-        StringBuilder line = new StringBuilder(key).append('=');
+        return key + "=" + escaped(value);
+    }
+
+    /** Formats such a line as a person would. */
+    public static String chosenLine(String key, String value) {
+        return key + " = " + escaped(value);
+    }
+
+    private static String escaped(String value) {
+        StringBuilder line = new StringBuilder();
         for (int i = 0; i < value.length(); i++) {
             char letter = value.charAt(i);
             boolean startsComment = letter == '#' && i > 0 && value.charAt(i - 1) == ' ';

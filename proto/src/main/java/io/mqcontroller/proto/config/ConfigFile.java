@@ -72,7 +72,7 @@ public record ConfigFile(SortedMap<String, String> values, List<String> repeated
         return parse(FileText.lines(bytes, eightBit));
     }
 
-    private static ConfigFile parse(List<String> lines) {
+    static ConfigFile parse(List<String> lines) {
         SortedMap<String, String> values = new TreeMap<>();
         List<String> repeated = new ArrayList<>();
         try {

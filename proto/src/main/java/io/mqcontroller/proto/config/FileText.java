@@ -6,6 +6,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Decoder for the bytes of a configuration file, whose encoding nothing names. */
 final class FileText {
@@ -43,6 +44,20 @@ final class FileText {
         }
         int from = marked == null ? 0 : UTF_8_MARK_LENGTH;
         return withoutRemarks(new String(bytes, from, bytes.length - from, eightBit));
+    }
+
+    /** A charset in which the file can be decoded and encoded again without a change. */
+    static Charset losslessCharset(byte[] bytes) {
+        Charset marked = markedAs(bytes);
+        return marked == null || marked == StandardCharsets.UTF_8 ? StandardCharsets.ISO_8859_1 : marked;
+    }
+
+    /** The mark at the beginning of a text that was decoded with {@link #losslessCharset}, or "". */
+    static String byteOrderMark(String text) {
+        return Stream.of("\uFEFF", "\u00EF\u00BB\u00BF")
+                .filter(text::startsWith)
+                .findFirst()
+                .orElse("");
     }
 
     /** By the byte-order mark, or by the zeros that UTF-16 has beside each ASCII letter; null: neither is there. */

@@ -404,7 +404,7 @@ public final class CompatibilityTable {
                             "encode start computeDeliverTimestamp"),
                     overrides(ROCKETMQ + OFFSETS, "encode"),
                     overrides(ROCKETMQ + "broker/offset/LmqConsumerOffsetManager", "encode"),
-                    overrides(ROCKETMQ + "remoting/Configuration", "persist"),
+                    overrides(ROCKETMQ + "remoting/Configuration", "update persist"),
                     overrides(ROCKETMQ + TIMER + "$TimerEnqueueGetService", "run"),
                     overrides(ROCKETMQ + TIMER + "$TimerDequeueGetService", "run"),
                     overrides(

@@ -111,6 +111,11 @@ public record BrokerSettings(
         return settings;
     }
 
+    /** RocketMQ's objects, which hold the effective values. */
+    List<Object> parts() {
+        return List.of(broker, server, client, store, auth);
+    }
+
     private static boolean usesTls(NettyClientConfig client) {
         TlsMode mode = TlsSystemConfig.tlsMode;
         return mode == TlsMode.ENFORCING || (mode == TlsMode.PERMISSIVE && !TlsOnDemand.isEnough(client));
@@ -204,9 +209,8 @@ public record BrokerSettings(
     /** Formats the effective values as lines of a file; secrets are left out. */
     public List<String> lines(BrokerArguments.Print which) {
         SortedMap<String, String> values = new TreeMap<>();
-        List<Object> parts = List.of(broker, server, client, store, auth);
-        Set<String> keys = keys(parts);
-        for (Object part : parts) {
+        Set<String> keys = keys(parts());
+        for (Object part : parts()) {
             // The values of all fields, some of which no key sets.
             Properties all = MixAll.object2Properties(part);
             all.stringPropertyNames().stream()

@@ -15,7 +15,8 @@ final class DataPathDefaults {
     private static final int SOCKET_THREADS = 8;
 
     private static final String CODEC_THREADS = "serverNettyWorkerGroupEnable";
-    static final List<String> THREAD_KEYS = List.of(CODEC_THREADS, "serverWorkerThreads", "serverSelectorThreads");
+    private static final List<String> THREAD_KEYS =
+            List.of(CODEC_THREADS, "serverWorkerThreads", "serverSelectorThreads");
 
     private DataPathDefaults() {}
 

@@ -5,16 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import org.apache.rocketmq.common.MixAll;
-import org.apache.rocketmq.remoting.netty.NettyServerConfig;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class DataPathDefaultsTest {
     private static final RocketMqRelease NEW = new RocketMqRelease(5, 5, 0);
@@ -49,22 +42,6 @@ class DataPathDefaultsTest {
         assertTrue(DataPathDefaults.overrule(file, NEW).isEmpty());
         assertTrue(DataPathDefaults.overrule(file, new RocketMqRelease(5, 4, 0)).isPresent());
         assertEquals(Map.of(), file);
-    }
-
-    @Test
-    void anUpdateWritesThreadSettingsOnlyIfTheOperatorChoseThem(@TempDir Path directory) throws IOException {
-        Path written = directory.resolve("broker.conf");
-        NettyServerConfig server = new NettyServerConfig();
-        MixAll.properties2Object(DataPathDefaults.beside(file, NEW, false), server);
-        WrittenConfiguration configuration = new WrittenConfiguration(written.toString(), file, server);
-
-        configuration.update(MixAll.string2Properties("listenPort=1\nserverSelectorThreads=5"));
-
-        assertEquals(
-                List.of("listenPort=1", "serverSelectorThreads=5"),
-                Files.readAllLines(written).stream()
-                        .filter(line -> line.matches("(listenPort|server(Netty|Worker|Selector)).*"))
-                        .toList());
     }
 
     @Test

@@ -157,7 +157,7 @@ final class ClientAssembly {
     void registerProcessors(BrokerAgent agent) {
         WritesInProgress writes = fencing.writes();
         RequestRouting routing = new RequestRouting(broker, store.tables());
-        routing.routeClientRequests(writes, forwarding.router(writes), claims, consumers);
+        routing.routeClientRequests(writes, forwarding.router(writes), forwarding.admission(), claims, consumers);
         routing.serveResends(writes);
         routing.holdEarlyReplies(forwarding);
         routing.countPulls(deliveries.pulls());

@@ -62,12 +62,17 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
 
     /** Puts the router before RocketMQ's processors. */
     void routeClientRequests(
-            WritesInProgress writes, RequestRouter router, ConsumerClaims claims, ConsumerRewind rewind) {
+            WritesInProgress writes,
+            RequestRouter router,
+            RequestAdmission admission,
+            ConsumerClaims claims,
+            ConsumerRewind rewind) {
         replace(ConsumerRewind.requestCodes(), (stock, threads) -> rewind.before(stock));
         warnOfUnknownRequests();
         AnswerGate gate = new AnswerGate(writes);
         RepeatedChanges repeated = new RepeatedChanges(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
-        PermittedSendProcessor sends = new PermittedSendProcessor(broker, writes, gate, router.writeHolder());
+        PermittedSendProcessor sends =
+                new PermittedSendProcessor(broker, writes, gate, router.writeHolder(), admission::onProcessed);
         sends.registerSendMessageHook(broker.getSendMessageHookList());
         sends.registerConsumeMessageHook(broker.getConsumeMessageHookList());
         for (RequestKind kind : RequestKind.values()) {

@@ -36,9 +36,13 @@ public final class AdmissionQueue<R extends ClientRequest> {
     /** A previous master that takes longer to return a forwarded send hangs, and later sends stop waiting for it. */
     static final long ORDER_WAIT_MS = 1_500;
 
+    /** The store gives up on a send after about the default budget, but no sooner than after 5 s. This is added to the budget. */
+    static final long PROCESSOR_GRACE_MS = 10_000;
+
     /**
      * @param threads how many sends may be appended concurrently; one more thread forwards
-     * @param requests bounds the requests that wait here or at the next master, as {@code bytes} does
+     * @param requests bounds the requests that wait here or at the next master
+     * @param bytes bounds all requests in memory. The last one may exceed it, so that a request of any size can pass.
      * @param budgetMs the time that a send has on arrival, unless its timeout is known
      */
     public record Limits(int threads, int requests, long bytes, LongSupplier budgetMs) {}
@@ -56,6 +60,7 @@ public final class AdmissionQueue<R extends ClientRequest> {
     private final Limits limits;
     private final WriteAdmission window = new WriteAdmission();
     private final SendCapacity capacity = new SendCapacity();
+    private final RequestBytes held = new RequestBytes();
     private final Map<R, Entry> unfinished = new LinkedHashMap<>();
     private final Map<Object, Lane> lanes = new LinkedHashMap<>();
     private final Set<Lane> awaitingThread = new LinkedHashSet<>();
@@ -68,7 +73,6 @@ public final class AdmissionQueue<R extends ClientRequest> {
     private long arrivals;
     private int unfinishedSends;
     private int queued;
-    private long queuedBytes;
     private int appending;
     private boolean forwarding;
     private String target = "";
@@ -176,6 +180,7 @@ public final class AdmissionQueue<R extends ClientRequest> {
             return;
         }
         unfinished.put(request, entry);
+        held.onArrival(request);
         unfinishedSends += request.type() == Type.SEND ? 1 : 0;
         count(entry, 1);
         enqueue(entry);
@@ -183,7 +188,9 @@ public final class AdmissionQueue<R extends ClientRequest> {
 
     private boolean hasRoomFor(Entry entry) {
         R request = entry.request;
-        if (queued >= limits.requests() || (queued > 0 && queuedBytes + request.bytes() > limits.bytes())) {
+        // Sends must not crowd out the end of a transaction, whose rejection its producer never sees.
+        long reserve = request.type() == Type.TRANSACTION_END ? limits.bytes() / 2 : 0;
+        if (queued >= limits.requests() || held.total() - reserve >= limits.bytes()) {
             return !request.type().storesMessage() && decide(entry) != Verdict.HOLD;
         }
         return request.type() != Type.SEND
@@ -210,6 +217,7 @@ public final class AdmissionQueue<R extends ClientRequest> {
 
     /** Nothing of a started request was stored, here or at the next master. It gets its place back. */
     public void onNotTaken(R request) {
+        held.onProcessed(request.content());
         Entry entry = unfinished.get(request);
         if (entry == null) {
             decisions.add(new Decision<>(request, rejection()));
@@ -230,7 +238,12 @@ public final class AdmissionQueue<R extends ClientRequest> {
         enqueue(entry);
     }
 
-    /** The request has its response, or needs none. */
+    /** The processor no longer holds the request with this {@link ClientRequest#content}. Needs no {@link #advance}, and decides nothing. */
+    public void onProcessed(Object content) {
+        held.onProcessed(content);
+    }
+
+    /** The request has its response, or needs none. If it was served, its bytes count until {@link #onProcessed} too. */
     public void onFinished(R request) {
         Entry entry = unfinished.get(request);
         if (entry != null) {
@@ -365,6 +378,7 @@ public final class AdmissionQueue<R extends ClientRequest> {
 
     private void sweep() {
         sweepDueMs = nowMs + SWEEP_MS;
+        held.expire(nowMs);
         for (Entry entry : List.copyOf(unfinished.values())) {
             if (isOverdue(entry)) {
                 end(entry, entry.state == Verdict.HOLD ? expiry(entry) : Verdict.TIME_OUT);
@@ -435,6 +449,8 @@ public final class AdmissionQueue<R extends ClientRequest> {
             entry.returnsBefore = lane.returns;
             lane.lastTarget = target;
             lane.lastForwardedMs = nowMs;
+        } else {
+            held.onProcessing(entry.request.content(), nowMs + limits.budgetMs().getAsLong() + PROCESSOR_GRACE_MS);
         }
         lane.waiting.remove(entry);
         move(entry, verdict);
@@ -454,6 +470,7 @@ public final class AdmissionQueue<R extends ClientRequest> {
 
     private void remove(Entry entry, boolean served) {
         unfinished.remove(entry.request);
+        held.onFinished(entry.request.content());
         count(entry, -1);
         if (entry.state == Verdict.HOLD) {
             laneOf(entry.request).waiting.remove(entry);
@@ -485,7 +502,6 @@ public final class AdmissionQueue<R extends ClientRequest> {
     private void count(Entry entry, int sign) {
         if (entry.state != Verdict.SERVE) {
             queued += sign;
-            queuedBytes += sign * entry.request.bytes();
         }
         if (entry.state == Verdict.FORWARD) {
             Lane lane = laneOf(entry.request);

@@ -38,6 +38,11 @@ public interface ClientRequest {
 
     long bytes();
 
+    /** The object by which its processor knows the request. */
+    default Object content() {
+        return this;
+    }
+
     /** When the response is due. */
     long deadlineMs();
 

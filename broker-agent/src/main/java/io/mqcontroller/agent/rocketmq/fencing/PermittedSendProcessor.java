@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.fencing;
 
 import io.mqcontroller.agent.spi.WritePermit;
 import io.netty.channel.ChannelHandlerContext;
+import java.util.function.Consumer;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.processor.SendMessageProcessor;
 import org.apache.rocketmq.remoting.exception.RemotingCommandException;
@@ -18,13 +19,20 @@ public final class PermittedSendProcessor extends SendMessageProcessor {
     private final WritesInProgress writes;
     private final AnswerGate gate;
     private final WriteHolder sends;
+    private final Consumer<RemotingCommand> onProcessed;
 
+    /** @param onProcessed gets a send when the store has confirmed it or given up, also if it is one-way */
     public PermittedSendProcessor(
-            BrokerController broker, WritesInProgress writes, AnswerGate gate, WriteHolder sends) {
+            BrokerController broker,
+            WritesInProgress writes,
+            AnswerGate gate,
+            WriteHolder sends,
+            Consumer<RemotingCommand> onProcessed) {
         super(broker);
         this.writes = writes;
         this.gate = gate;
         this.sends = sends;
+        this.onProcessed = onProcessed;
     }
 
     @Override
@@ -54,6 +62,7 @@ public final class PermittedSendProcessor extends SendMessageProcessor {
 
     @Override
     protected void doResponse(ChannelHandlerContext ctx, RemotingCommand request, RemotingCommand response) {
+        onProcessed.accept(request);
         super.doResponse(ctx, request, gate.guard(ctx, ticketOf(request), request, response));
     }
 

@@ -78,7 +78,7 @@ final class Call implements ClientRequest {
         attempts = new SendAttempts(arrival.request());
     }
 
-    private static long sizeOf(RemotingCommand request) {
+    static long sizeOf(RemotingCommand request) {
         long bytes = FIELD_OVERHEAD_BYTES
                 + (request.getBody() == null ? 0L : request.getBody().length)
                 + lengthOf(request.getRemark());
@@ -160,6 +160,11 @@ final class Call implements ClientRequest {
     @Override
     public long bytes() {
         return bytes;
+    }
+
+    @Override
+    public RemotingCommand content() {
+        return request();
     }
 
     @Override

@@ -43,6 +43,9 @@ final class Relay {
 
     private static final int MAX_WAITING = 65_535;
 
+    /** A larger request takes several of those slots, so that all together fill at most a quarter of the heap. */
+    private static final long SLOT_BYTES = Math.ceilDiv(Runtime.getRuntime().maxMemory() / 4, MAX_WAITING);
+
     /** Leaves the router the time to respond without a master. */
     private static final long FALLBACK_MS = 50;
 
@@ -100,7 +103,8 @@ final class Relay {
     /** The response for the client; empty if no master has taken the request in time, or too many are waiting. Does not block. */
     CompletableFuture<Optional<RemotingCommand>> forward(
             RequestKind kind, ChannelHandlerContext client, RemotingCommand request) {
-        if (closed || !slots.tryAcquire()) {
+        int needed = Math.clamp(Math.ceilDiv(Call.sizeOf(request), SLOT_BYTES), 1, MAX_WAITING);
+        if (closed || !slots.tryAcquire(needed)) {
             return CompletableFuture.completedFuture(
                     kind.isPoll() ? Optional.of(WriteAnswers.refused(request)) : Optional.empty());
         }
@@ -108,7 +112,7 @@ final class Relay {
         long deadlineMs = admission.deadlineOf(kind, request) - FALLBACK_MS;
         Entry entry = new Entry(
                 arrivals.incrementAndGet(), arrivedMs, deadlineMs, kind, client, request, new CompletableFuture<>());
-        entry.result().thenRun(slots::release);
+        entry.result().thenRun(() -> slots.release(needed));
         steps.execute(() -> enqueue(entry));
         return entry.result();
     }

@@ -68,6 +68,9 @@ public final class RequestAdmission {
         final Decision<Call> decision;
         boolean continuesLater;
 
+        /** Whether the store still holds the send after the run; see {@link #onProcessed}. */
+        boolean awaitsStore;
+
         Attempt(Decision<Call> decision) {
             this.decision = decision;
         }
@@ -116,6 +119,11 @@ public final class RequestAdmission {
 
     void onOutageEnd() {
         report(queue::onOutageEnd);
+    }
+
+    /** To be called when the processor has dropped a request, whether or not its client awaits a response. */
+    public synchronized void onProcessed(RemotingCommand request) {
+        queue.onProcessed(request);
     }
 
     synchronized boolean isIdle() {
@@ -274,6 +282,8 @@ public final class RequestAdmission {
 
     private void onResponse(Call call, RemotingCommand response) {
         call.markAnswered();
+        // Also RocketMQ's fast failure, which takes a request from its pool without running it.
+        boolean fromProcessor = !WriteAnswers.isTimeout(response);
         nameQueueOfCopy(call, response);
         boolean overloaded = response.getCode() == ResponseCode.SYSTEM_BUSY || WriteAnswers.isOverloaded(response);
         if (response.getCode() != ResponseCode.SUCCESS && call.arrival().isOwnSend()) {
@@ -302,6 +312,9 @@ public final class RequestAdmission {
         Optional<String> retried = failedSend ? call.arrival().messageId() : Optional.empty();
         report(() -> {
             retried.ifPresent(message -> deadlines.onFailure(message, call.deadline(), nowMs.getAsLong()));
+            if (fromProcessor) {
+                queue.onProcessed(call.request());
+            }
             queue.onFinished(call);
         });
     }
@@ -369,7 +382,9 @@ public final class RequestAdmission {
         if (call.arrival().isProducersSend()) {
             call.attempts().onServing(broker.logTip());
         }
-        return local.processRequest(ctx, call.request());
+        RemotingCommand response = local.processRequest(ctx, call.request());
+        attempt.awaitsStore = response == null && call.type() == Type.SEND;
+        return response;
     }
 
     private void onForwarded(Call call, Optional<RemotingCommand> response) {
@@ -409,7 +424,10 @@ public final class RequestAdmission {
     }
 
     private void finish(Call call) {
-        report(() -> queue.onFinished(call));
+        report(() -> {
+            queue.onProcessed(call.request());
+            queue.onFinished(call);
+        });
     }
 
     private void report(Runnable event) {
@@ -514,8 +532,15 @@ public final class RequestAdmission {
             // A removal would allocate a weak reference for each request.
             CURRENT.set(null);
         }
-        if (!attempt.continuesLater && !decision.request().isAnsweredByDeadline()) {
-            finish(decision.request());
+        if (attempt.continuesLater) {
+            return;
+        }
+        Call call = decision.request();
+        if (!attempt.awaitsStore) {
+            onProcessed(call.request());
+        }
+        if (!call.isAnsweredByDeadline()) {
+            report(() -> queue.onFinished(call));
         }
     }
 }

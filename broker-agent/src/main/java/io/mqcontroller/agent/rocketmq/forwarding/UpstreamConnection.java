@@ -17,12 +17,13 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -44,7 +45,10 @@ final class UpstreamConnection extends ChannelInboundHandlerAdapter {
     private final long closeWithinMs;
     private final Set<Integer> pendingPolls = new HashSet<>();
     private final Map<Integer, CompletableFuture<RemotingCommand>> pending = new HashMap<>();
-    private final List<Outgoing> unsent = new ArrayList<>();
+
+    /** A request waits here until the socket takes it, because Netty's buffer would keep its bytes after its timeout. */
+    private final SequencedMap<Integer, Outgoing> unsent = new LinkedHashMap<>();
+
     private final Set<Integer> pendingOneWay = new HashSet<>();
 
     private State state = State.CONNECTING;
@@ -119,13 +123,22 @@ final class UpstreamConnection extends ChannelInboundHandlerAdapter {
     private void open() {
         if (state == State.CONNECTING) {
             state = State.OPEN;
-            // A request that has timed out meanwhile is not sent: the client may have sent it elsewhere.
-            unsent.stream()
-                    .filter(outgoing -> pending.containsKey(outgoing.request().getOpaque())
-                            && (client.isActive() || outgoing.oneWay()))
-                    .forEach(this::write);
-            unsent.clear();
+            writeUnsent();
         }
+    }
+
+    private void writeUnsent() {
+        while (state == State.OPEN && !unsent.isEmpty() && channel.isWritable()) {
+            Outgoing next = unsent.pollFirstEntry().getValue();
+            if (client.isActive() || next.oneWay()) {
+                write(next);
+            }
+        }
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+        writeUnsent();
     }
 
     private void end() {
@@ -159,11 +172,8 @@ final class UpstreamConnection extends ChannelInboundHandlerAdapter {
             pendingPolls.add(request.getOpaque());
         }
         response.whenComplete((received, failure) -> channel.eventLoop().execute(() -> forget(request)));
-        if (state == State.OPEN) {
-            write(outgoing);
-        } else {
-            unsent.add(outgoing);
-        }
+        unsent.put(request.getOpaque(), outgoing);
+        writeUnsent();
     }
 
     private void write(Outgoing outgoing) {
@@ -173,6 +183,8 @@ final class UpstreamConnection extends ChannelInboundHandlerAdapter {
 
     private void forget(RemotingCommand request) {
         pending.remove(request.getOpaque());
+        // A request that has timed out is not sent: the client may have sent it elsewhere.
+        unsent.remove(request.getOpaque());
         pendingPolls.remove(request.getOpaque());
         pendingOneWay.remove(request.getOpaque());
         if (closesWhenIdle) {

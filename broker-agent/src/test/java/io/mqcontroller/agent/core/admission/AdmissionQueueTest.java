@@ -20,6 +20,7 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @NullMarked
 class AdmissionQueueTest {
@@ -141,13 +142,83 @@ class AdmissionQueueTest {
     }
 
     @Test
-    void theQueueIsBoundedInBytesAndRequests() {
+    void theQueueIsBoundedInRequests() {
         pass(0, SEEKING_MASTER);
-        arrive("a1", Type.SEND, Origin.CLIENT, MAX_BYTES / 2);
-        arrive("a2", Type.SEND, Origin.CLIENT, MAX_BYTES / 2 + 1);
-        Stream.of("a3", "a4", "a5", "a6", "a7").forEach(this::send);
+        Stream.of("a1", "a2", "a3", "a4", "a5", "a6").forEach(this::send);
         arrive("b1", Type.OTHER, Origin.CLIENT, 1);
-        assertEquals("REJECT_OVERLOADED a2, REJECT_OVERLOADED a7, SERVE b1", run());
+        assertEquals("REJECT_OVERLOADED a6, SERVE b1", run());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"WRITABLE,SERVE a1", "FORWARDING,FORWARD a1", "SEEKING_MASTER,''"})
+    void aSendCountsInEveryStage(Availability availability, String started) {
+        pass(0, availability);
+        arrive("a1", Type.SEND, Origin.CLIENT, MAX_BYTES);
+        assertEquals(started, start());
+        send("b1");
+        assertEquals("REJECT_OVERLOADED b1", start());
+    }
+
+    @Test
+    void aSendLargerThanTheLimitPassesBesideSmallRequests() {
+        pass(0, WRITABLE);
+        arrive("a1", Type.OTHER, Origin.CLIENT, 1);
+        arrive("b1", Type.SEND, Origin.CLIENT, 2 * MAX_BYTES);
+        assertEquals("SERVE a1, SERVE b1", run());
+        send("b2");
+        assertEquals("SERVE b2", run());
+    }
+
+    @Test
+    void unconfirmedSendsLeaveRoomForTransactionEndsAndConsumers() {
+        pass(0, WRITABLE);
+        arrive("a1", Type.SEND, Origin.CLIENT, MAX_BYTES);
+        arrive("b1", Type.TRANSACTION_END, Origin.CLIENT, 1);
+        arrive("c1", Type.SELF_ROUTED_WRITE, Origin.CLIENT, 1);
+        assertEquals("SERVE a1, SERVE b1, SERVE c1", start());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"timed out", "abandoned", "one-way"})
+    void aSendCountsUntilTheStoreHasDroppedIt(String end) {
+        pass(0, WRITABLE);
+        Request stored = arrive("a1", Type.SEND, Origin.CLIENT, MAX_BYTES);
+        start();
+        switch (end) {
+            case "timed out" -> pass(BUDGET_MS, WRITABLE);
+            case "abandoned" -> queue.onAbandoned(stored);
+            default -> queue.onFinished(stored);
+        }
+        start();
+        assertTrue(queue.isEmpty());
+
+        send("b1");
+        queue.onProcessed(stored);
+        send("b2");
+        assertEquals("REJECT_OVERLOADED b1, SERVE b2", run());
+    }
+
+    @Test
+    void aSendCountsUntilItsResponseAfterTheStoreHasGivenUp() {
+        pass(0, WRITABLE);
+        Request stored = arrive("k1", Type.SEND, Origin.CLIENT, MAX_BYTES);
+        start();
+        queue.onProcessed(stored);
+        send("b1");
+        queue.onFinished(stored);
+        send("b2");
+        assertEquals("REJECT_OVERLOADED b1, SERVE b2", run());
+    }
+
+    @Test
+    void aSendThatItsProcessorNeverReportsDoesNotCountForever() {
+        pass(0, WRITABLE);
+        arrive("a1", Type.SEND, Origin.CLIENT, MAX_BYTES);
+        start();
+        pass(BUDGET_MS, WRITABLE);
+        pass(AdmissionQueue.PROCESSOR_GRACE_MS, WRITABLE);
+        send("b1");
+        assertEquals("TIME_OUT a1, SERVE b1", run());
         pass(1, WRITABLE);
         run();
         arrive("a8", Type.SEND, Origin.CLIENT, MAX_BYTES);
@@ -302,6 +373,7 @@ class AdmissionQueueTest {
                 queue.onThreadFree(all.get(i));
             }
             if (finishing) {
+                queue.onProcessed(all.get(i).request());
                 queue.onFinished(all.get(i).request());
             }
             all.addAll(queue.takeDecisions());

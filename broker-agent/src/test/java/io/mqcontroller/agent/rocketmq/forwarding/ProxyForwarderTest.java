@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.jobs.OwnThread;
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.DuplexChannel;
@@ -32,6 +33,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import javax.net.ssl.X509TrustManager;
 import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.common.message.MessageExt;
@@ -203,6 +205,31 @@ class ProxyForwarderTest {
             respond(next());
             assertEquals("stored", following.get().getRemark());
             assertFalse(client.isClosed());
+        }
+    }
+
+    @Test
+    void sendsThatTimeOutBehindAFullSocketAreNotKept() throws Exception {
+        try (Socket client = client("")) {
+            Received direct = next();
+            forward(plain, direct);
+            Channel atMaster = next().ctx().channel();
+            atMaster.config().setAutoRead(false);
+            RemotingCommand large = RemotingCommand.createRequestCommand(RequestCode.SEND_MESSAGE, null);
+            large.setBody(new byte[4 << 20]);
+            int sends = 16;
+            Stream.generate(() -> plain.forward(direct.ctx(), large, "127.0.0.1:" + client.getPort(), 500))
+                    .limit(sends)
+                    .toList()
+                    .forEach(response -> assertThrows(ExecutionException.class, response::get));
+
+            atMaster.config().setAutoRead(true);
+            forward(plain, direct);
+            int kept = 0;
+            while (next().request().getBody() != null) {
+                kept++;
+            }
+            assertTrue(kept < sends, kept + " sends left after their timeout");
         }
     }
 

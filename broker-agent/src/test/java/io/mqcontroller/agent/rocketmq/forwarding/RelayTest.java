@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.forwarding;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -48,6 +49,23 @@ class RelayTest extends RoutingFixture {
             assertEquals(send.getOpaque(), response.getOpaque());
             assertEquals(MASTER, response.getExtFields().get(Relay.RELAYED_FIELD));
         }
+    }
+
+    @Test
+    void largeLookupsFillAQuarterOfTheHeapAtMost() throws Exception {
+        Relay relay = new Relay(
+                this, new MasterLookup(this, () -> false, () -> false), () -> tip, forwarding.admission(), nowMs::get);
+        RemotingCommand large = request(RequestCode.QUERY_ASSIGNMENT);
+        large.setBody(new byte[8 << 20]);
+        long limit = Runtime.getRuntime().maxMemory() / 4 / large.getBody().length;
+        assertFalse(relay.forward(RequestKind.LOOKUP, client, large).isDone());
+        for (int i = 0; i < limit; i++) {
+            relay.forward(RequestKind.LOOKUP, client, large);
+        }
+        assertTrue(relay.forward(RequestKind.LOOKUP, client, large).isDone());
+
+        relay.close();
+        await().until(relay::isIdle);
     }
 
     @Test

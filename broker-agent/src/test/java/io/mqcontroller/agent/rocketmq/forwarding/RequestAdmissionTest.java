@@ -14,6 +14,9 @@ import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
 import io.mqcontroller.agent.runtime.WakeUpBatch;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +26,8 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the responses that a master's clients get by their deadlines. */
 @NullMarked
@@ -52,6 +57,43 @@ class RequestAdmissionTest extends RoutingFixture {
         assertEquals(ResponseCode.SUCCESS, codeFor(send("b")));
         nowMs.set(3_000);
         assertEquals(ResponseCode.SUCCESS, codeFor(send("a")), "the application sends it again");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"unconfirmed", "timed out", "closed", "one-way"})
+    void sendsThatTheStoreHoldsFillAQuarterOfTheHeapAtMost(String state) throws Exception {
+        respondsHere = false;
+        tip = Optional.of(new LogTip(1, 0));
+        byte[] body = new byte[8 << 20];
+        List<RemotingCommand> stored = new ArrayList<>();
+        while ((long) stored.size() * body.length < admissionSettings().limits().bytes()) {
+            RemotingCommand large = send("a" + stored.size());
+            large.setBody(body);
+            if (state.equals("one-way")) {
+                large.markOnewayRPC();
+            }
+            arrive(large);
+            stored.add(next(servedHere));
+        }
+        switch (state) {
+            case "timed out" -> nowMs.set(2_500);
+            case "closed" -> client.close();
+            default -> {}
+        }
+        await().until(() ->
+                state.equals("unconfirmed") || forwarding.admission().isIdle());
+        await().until(() -> !state.equals("timed out") || responses.size() == stored.size());
+        responses.clear();
+        client = newClient();
+        respondsHere = true;
+
+        arrive(send("b"));
+        assertTrue(next(responses).getRemark().contains("broker busy"));
+
+        stored.forEach(forwarding.admission()::onProcessed);
+        nowMs.set(2_500);
+        await().until(forwarding.admission()::isIdle);
+        assertSame(arrive(send("c")), next(servedHere));
     }
 
     @Test

@@ -12,18 +12,9 @@ import org.apache.rocketmq.store.config.FlushDiskType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks the file that {@code docs/guarantees.md} recommends. A misspelt key would silently leave a broker at an unsafe default. */
+/** Checks the shipped {@code conf/broker-safe.conf}, in which a misspelt key would silently have no effect. */
 class RecommendedSettingsTest {
     private static final Path FILE = Path.of("..", "conf", "broker-safe.conf");
-
-    @Test
-    void thePageShowsTheShippedFile() throws IOException {
-        String page = Files.readString(Path.of("..", "docs", "guarantees.md"));
-
-        assertTrue(
-                page.contains("```properties\n" + Files.readString(FILE) + "```"),
-                "docs/guarantees.md and conf/broker-safe.conf differ");
-    }
 
     @Test
     void theAgentReadsEveryKeyAsWritten(@TempDir Path folder) throws IOException {

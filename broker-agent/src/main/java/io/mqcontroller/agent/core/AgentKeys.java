@@ -75,7 +75,7 @@ public final class AgentKeys {
     public static final Setting<Boolean> FAIL_UNCONFIRMED_SENDS = OWN.add(
             "failUnconfirmedSends",
             ValueType.flag(),
-            "false",
+            "true",
             LOCAL,
             "Whether an [unconfirmed send](guarantees.md#unconfirmed-sends) gets an error instead of a status such as `FLUSH_SLAVE_TIMEOUT`.");
     public static final Setting<ProducerTimeouts> PRODUCER_TIMEOUTS = OWN.add(

@@ -35,6 +35,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -109,6 +110,7 @@ final class BrokerLauncher {
         try {
             if (arguments.check()) {
                 store.check();
+                listLinesForRemoval(settings, arguments.file().get());
                 say("found nothing in " + arguments.file().get() + " or " + files.root() + " that prevents a start");
                 return;
             } else if (arguments.resetStore()) {
@@ -157,6 +159,15 @@ final class BrokerLauncher {
                 Feature.QUEUES_IN_ROCKSDB,
                 store.isEnableRocksDBStore());
         return enabled.keySet().stream().filter(enabled::get).collect(Collectors.toSet());
+    }
+
+    private static void listLinesForRemoval(BrokerSettings settings, Path file) {
+        List<String> lines = settings.missingWithoutAgent(file);
+        if (!lines.isEmpty()) {
+            say("before you remove the agent, set these lines in " + file
+                    + ", or RocketMQ's own broker can lose messages:");
+            lines.forEach(System.out::println);
+        }
     }
 
     /** An older release differs too, but was tested. */

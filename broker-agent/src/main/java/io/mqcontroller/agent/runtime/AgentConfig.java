@@ -159,11 +159,7 @@ public record AgentConfig(AgentSettings settings, Path identityFile, List<String
                 .with(AgentKeys.HEARTBEAT_TIMEOUT_MS, settings.heartbeatTimeoutMs());
         SortedMap<String, String> effective = new TreeMap<>();
         for (Setting<?> key : AgentKeys.all()) {
-            effective.put(
-                    key.name(),
-                    BrokerConf.asChosen(
-                            key.name(),
-                            values.find(key).map(AgentConfig::textOf).orElse("")));
+            effective.put(key.name(), values.find(key).map(AgentConfig::textOf).orElse(""));
         }
         return Collections.unmodifiableSortedMap(effective);
     }

@@ -1,7 +1,7 @@
 package io.mqcontroller.mqctl.security;
 
-import io.mqcontroller.proto.config.BrokerConf;
 import io.mqcontroller.proto.config.ConfigFile;
+import io.mqcontroller.proto.config.RewrittenFile;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
 import java.io.IOException;
@@ -29,7 +29,7 @@ final class ConfigTemplate {
     /** @param reserved keys that the file must not have, beside those of TLS: its values would be lost without notice */
     ConfigTemplate(Path file, Collection<String> reserved) throws CallException {
         try {
-            byte[] bytes = ConfigFile.bytesOf(file);
+            byte[] bytes = RewrittenFile.of(ConfigFile.bytesOf(file)).bytes();
             values.putAll(ConfigFile.parse(bytes).values());
             // The lines give only the order and the comments, so those in another encoding can be dropped.
             lines = new String(bytes, StandardCharsets.UTF_8)
@@ -71,11 +71,11 @@ final class ConfigTemplate {
             } else if (setting.matches() && changed.containsKey(setting.group(1))) {
                 String key = changed.tailMap(setting.group(1)).firstKey();
                 Optional.ofNullable(setting.group(2)).ifPresent(text::add);
-                text.add(BrokerConf.line(key, changed.remove(key)));
+                text.add(RewrittenFile.line(key, changed.remove(key)));
             }
         }
         text.add("\n# Added by mqctl security.");
-        changed.forEach((key, value) -> text.add(BrokerConf.line(key, value)));
+        changed.forEach((key, value) -> text.add(RewrittenFile.line(key, value)));
         return String.join("\n", text) + "\n";
     }
 }

@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
@@ -31,15 +30,6 @@ public record BrokerConf(Properties properties, List<String> notices) {
     private static final String OLD_FILE_BYTES = "mapedFileSizeCommitLog";
 
     /**
-     * Defaults of RocketMQ that are slower than the agent's. RocketMQ writes all of its values into the file when one
-     * is changed at run time, so such a value is no choice of the operator's.
-     */
-    private static final Map<String, String> WRITTEN_BY_ROCKETMQ = new TreeMap<>(Map.of(
-            "controllerHeartBeatTimeoutMills", "10000",
-            "brokerHeartbeatInterval", "1000",
-            "haSendHeartbeatInterval", "5000"));
-
-    /**
      * Reads the file as {@code bin/mqbroker} does, for the user of this process.
      *
      * @param keys of RocketMQ and of the agent: these are understood in any letter case
@@ -56,14 +46,14 @@ public record BrokerConf(Properties properties, List<String> notices) {
 
     static BrokerConf parse(Path file, byte[] bytes, Set<String> keys, String home) {
         List<String> notices = new ArrayList<>();
-        Properties properties = understood(file, bytes, keys, home, notices);
+        RewrittenFile chosen = RewrittenFile.of(bytes);
+        if (!chosen.dropped().isEmpty()) {
+            notices.add("RocketMQ has written its defaults into " + file + ", so these lines count as unset: "
+                    + String.join(", ", chosen.dropped())
+                    + ". To choose such a value, write it as \"key = value\", with spaces");
+        }
+        Properties properties = understood(file, chosen.bytes(), keys, home, notices);
         rejectJoinedLines(file, properties, keys);
-        WRITTEN_BY_ROCKETMQ.forEach((key, value) -> {
-            if (properties.remove(key, value)) {
-                notices.add(key + "=" + value
-                        + " is RocketMQ's own default and counts as not written: the agent's is shorter");
-            }
-        });
         oldSpelling(file, properties, home).ifPresent(notices::add);
         epochsInFolder(properties).ifPresent(notices::add);
         unknown(properties, keys).ifPresent(notices::add);
@@ -94,17 +84,12 @@ public record BrokerConf(Properties properties, List<String> notices) {
                 : Optional.of("masterLeaseMode must be safe, available or strict, not \"" + value + "\"");
     }
 
-    /** Spells a value so that {@link #read} keeps it: a plus sign tells a chosen number from the default that RocketMQ wrote. */
-    public static String asChosen(String key, String value) {
-        return value.equals(WRITTEN_BY_ROCKETMQ.get(key)) ? "+" + value : value;
-    }
-
     /** Formats a line from which both launchers read this value, whatever the encoding of the file. */
     public static String line(String key, String value) {
         return key + "=" + escaped(value);
     }
 
-    /** Formats such a line as a person would. */
+    /** Formats such a line as a person would, so that it also counts in a {@link RewrittenFile}. */
     public static String chosenLine(String key, String value) {
         return key + " = " + escaped(value);
     }

@@ -12,7 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,20 +40,16 @@ class BrokerConfTest {
 
     @Test
     void whatRocketMqWroteAsItsDefaultsIsNobodysChoice() throws IOException {
-        BrokerConf conf = read("""
-                controllerHeartBeatTimeoutMills=10000
-                brokerHeartbeatInterval=1000
-                haSendHeartbeatInterval=5000
-                syncBrokerMetadataPeriod=5000
-                """);
+        String timeouts =
+                "controllerHeartBeatTimeoutMills=10000\nbrokerHeartbeatInterval=1000\nhaSendHeartbeatInterval=+5000\n";
+        String others =
+                IntStream.range(0, 150).mapToObj(i -> "key" + i + "=0\n").collect(Collectors.joining());
 
-        assertEquals(1, conf.properties().size(), conf.toString());
-        assertEquals(3, conf.notices().size(), conf.toString());
-        assertEquals(
-                "9000",
-                read("controllerHeartBeatTimeoutMills=9000\n")
-                        .properties()
-                        .getProperty("controllerHeartBeatTimeoutMills"));
+        Properties rewritten = read(timeouts + others).properties();
+
+        rewritten.keySet().removeIf(key -> key.toString().startsWith("key"));
+        assertEquals(Map.of("haSendHeartbeatInterval", "+5000"), rewritten);
+        assertEquals(3, read(timeouts).properties().size());
     }
 
     @Test

@@ -7,6 +7,8 @@ import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.VirtualIpSetup;
 import io.mqcontroller.agent.spi.Durability;
 import io.mqcontroller.proto.config.BrokerConf;
+import io.mqcontroller.proto.config.BrokerDefaults;
+import io.mqcontroller.proto.config.RewrittenFile;
 import io.mqcontroller.proto.config.Secrets;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -86,11 +88,10 @@ public record BrokerSettings(
         DataPathDefaults.overrule(properties, RocketMqRelease.running()).ifPresent(notices::add);
         List<String> warnings = DurabilityWarnings.of(properties, keys(parts), parts);
         notices.addAll(VirtualIpSetup.replaceGuess(properties, broker.getBrokerIP1()));
-        for (Object part : parts) {
-            MixAll.properties2Object(properties, part);
-        }
-        Properties defaults = DataPathDefaults.beside(properties, RocketMqRelease.running(), usesTls(client));
-        parts.forEach(part -> MixAll.properties2Object(defaults, part));
+        Properties durable = BrokerDefaults.applyTo(properties);
+        parts.forEach(part -> MixAll.properties2Object(durable, part));
+        Properties faster = DataPathDefaults.beside(durable, RocketMqRelease.running(), usesTls(client));
+        parts.forEach(part -> MixAll.properties2Object(faster, part));
         BrokerPathConfigHelper.setBrokerConfigPath(file.toString());
         store.shortRetention().ifPresent(notices::add);
         store.overruled().ifPresent(notices::add);
@@ -206,6 +207,11 @@ public record BrokerSettings(
                 unreplicatedFeatures);
     }
 
+    /** The lines that this broker's file needs before RocketMQ's own launcher starts it. */
+    public List<String> missingWithoutAgent(Path file) {
+        return BrokerDefaults.missingWithoutAgent(properties, BrokerConf.readAsRocketMq(file));
+    }
+
     /** Formats the effective values as lines of a file; secrets are left out. */
     public List<String> lines(BrokerArguments.Print which) {
         SortedMap<String, String> values = new TreeMap<>();
@@ -223,15 +229,25 @@ public record BrokerSettings(
                 values.put(key, value);
             }
         });
-        values.computeIfPresent("haSendHeartbeatInterval", BrokerConf::asChosen);
         values.replace(
                 "enableBuildConsumeQueueConcurrently", Boolean.toString(store.isEnableBuildConsumeQueueConcurrently()));
-        return values.entrySet().stream()
+        List<String> lines = new ArrayList<>(values.entrySet().stream()
                 .map(entry -> (SECRET_KEYS.contains(entry.getKey()) || Secrets.isAssignedIn(entry.getValue()))
                                 && !entry.getValue().matches("|\\{}")
                         ? "# " + entry.getKey() + "=(not shown)"
                         : BrokerConf.line(entry.getKey(), entry.getValue()))
+                .toList());
+        List<String> chosen = values.keySet().stream()
+                .filter(key -> properties.containsKey(key)
+                        && RewrittenFile.DEFAULT_LINES.contains(BrokerConf.line(key, values.get(key))))
+                .map(key -> BrokerConf.chosenLine(key, values.get(key)))
                 .toList();
+        if (which == BrokerArguments.Print.ALL && !chosen.isEmpty()) {
+            lines.add(
+                    "# The file has chosen these defaults of RocketMQ. Without spaces they would count as unset in this list.");
+            lines.addAll(chosen);
+        }
+        return lines;
     }
 
     private static boolean isImportant(Class<?> type, String key) {

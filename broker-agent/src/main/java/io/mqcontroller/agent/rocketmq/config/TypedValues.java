@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.config;
 
+import io.mqcontroller.proto.config.BrokerDefaults;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -49,9 +50,9 @@ final class TypedValues {
                 }
             }
         }
-        return Optional.of(key + "=" + written + " is ignored, as in RocketMQ: expected "
+        return Optional.of(key + "=" + written + " is ignored: expected "
                 + (choices == null ? kind(getter.getReturnType()) : "one of " + Arrays.toString(choices)) + "; using "
-                + byDefault(part, getter));
+                + BrokerDefaults.of(key).orElseGet(() -> String.valueOf(byDefault(part, getter))));
     }
 
     private static boolean isReadable(String written, Class<?> type) {

@@ -14,7 +14,7 @@ class DurabilityWarningsTest {
     @CsvSource(delimiter = '|', textBlock = """
             allAckInSyncStateSet  | yes        | allAckInSyncStateSet=yes is ignored
             allAckInSyncStateSets | true       | did you mean allAckInSyncStateSet?
-            flushDiskType         | SYNC       | using ASYNC_FLUSH
+            flushDiskType         | SYNC       | using SYNC_FLUSH
             flushDiskTpye         | SYNC_FLUSH | did you mean flushDiskType?
             min.insync.replicas   | 2          | did you mean minInSyncReplicas?
             """)

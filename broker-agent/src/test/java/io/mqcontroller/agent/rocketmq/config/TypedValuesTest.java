@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.proto.config.BrokerDefaults;
 import java.util.List;
 import java.util.Properties;
 import org.apache.rocketmq.common.BrokerConfig;
@@ -21,7 +22,7 @@ class TypedValuesTest {
     private List<String> settle(String key, String value) {
         conf.setProperty(key, value);
         List<String> notices = TypedValues.settle(conf, List.of(new BrokerConfig(), store));
-        MixAll.properties2Object(conf, store);
+        MixAll.properties2Object(BrokerDefaults.applyTo(conf), store);
         return notices;
     }
 
@@ -38,7 +39,7 @@ class TypedValuesTest {
         "fileReservedTime, 48h, 72",
         "mappedFileSizeCommitLog, 3000000000, 1073741824",
         "transientStorePoolEnable, yes, false",
-        "flushDiskType, ALWAYS, ASYNC_FLUSH",
+        "flushDiskType, ALWAYS, SYNC_FLUSH",
         "warmMapedFileEnable, on, false"
     })
     void valueThatRocketMqCannotReadIsToldWithTheOneThatCounts(String key, String written, String counts) {

@@ -51,6 +51,8 @@ public sealed interface AgentAction {
 
         void useAckRule(UseAckRule action);
 
+        default void useGroupMinimum(UseGroupMinimum action) {}
+
         void askPeer(AskPeer action);
 
         void answerPeer(AnswerPeer action);
@@ -233,6 +235,17 @@ public sealed interface AgentAction {
         @Override
         public void executeWith(Executor executor) {
             executor.useAckRule(this);
+        }
+    }
+
+    /**
+     * Use this {@code minInSyncReplicas} in every role, unless the broker has a value of its own. It is enforced when the call returns.
+     * The driver then sends a report.
+     */
+    record UseGroupMinimum(int minimum) implements AgentAction {
+        @Override
+        public void executeWith(Executor executor) {
+            executor.useGroupMinimum(this);
         }
     }
 

@@ -14,6 +14,7 @@ public final class AgentCore {
     private final SyncStateSetKeeper keeper;
     private final PeerConfirmation peers;
     private final Promises promises;
+    private final GroupMinimum minimum;
     private final ControllerLease lease;
     private final WriteFencing permit;
     private final Heartbeats heartbeats;
@@ -32,6 +33,7 @@ public final class AgentCore {
         registration = new Registration(shared, search, requests);
         roles = new RoleSwitch(shared);
         promises = new Promises(shared);
+        minimum = new GroupMinimum(shared);
         keeper = new SyncStateSetKeeper(shared, requests, search, promises);
         lease = new ControllerLease(shared);
         peers = new PeerConfirmation(shared, lease, keeper);
@@ -240,6 +242,7 @@ public final class AgentCore {
         }
         shared.view = told;
         roles.learn(told.masterEpoch(), "a controller");
+        minimum.onView();
         keeper.onView();
         if (newSet && shared.isMaster()) {
             // The leader hears of a slave's connection from its master alone, and would refuse to switch over to a new
@@ -282,6 +285,7 @@ public final class AgentCore {
             registration.registerAgain();
             return;
         }
+        minimum.onAnswer(answer);
         heartbeats.onAnswer(sent, (ControllerRequest.Heartbeat) sent.content(), answer);
         shutdown.onAnswered(sent.number());
         onOrder((ControllerRequest.Heartbeat) sent.content(), answer);

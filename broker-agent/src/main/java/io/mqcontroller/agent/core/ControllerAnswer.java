@@ -24,12 +24,13 @@ public sealed interface ControllerAnswer {
      * @param ackRule the rule that the leader counts on
      * @param handOver the sender, as master, is to hand over
      * @param hasFormerMembers only with a lease: replicas outside the SyncStateSet are still electable
+     * @param groupMinimum the {@code minInSyncReplicas} of a broker that has no value of its own; 0: the leader does not decide it
      */
     record Heartbeat(
-            GroupView group, long leaseMs, AckRule ackRule, Optional<HandOverOrder> handOver, boolean hasFormerMembers)
+            GroupView group, long leaseMs, AckRule ackRule, Optional<HandOverOrder> handOver, boolean hasFormerMembers, int groupMinimum)
             implements ControllerAnswer {
         public Heartbeat(GroupView group, long leaseMs, AckRule ackRule, Optional<HandOverOrder> handOver) {
-            this(group, leaseMs, ackRule, handOver, false);
+            this(group, leaseMs, ackRule, handOver, false, 1);
         }
 
         public Heartbeat {

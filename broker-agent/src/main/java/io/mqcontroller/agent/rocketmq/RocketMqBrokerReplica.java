@@ -332,6 +332,11 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     }
 
     @Override
+    public void useGroupMinimum(int minimum) {
+        storeConfig.useGroupMinimum(minimum);
+    }
+
+    @Override
     public Optional<String> probe() {
         return probeFitness().map(Unfitness::text);
     }

@@ -228,6 +228,12 @@ final class ActionExecutor implements AgentAction.Executor {
     }
 
     @Override
+    public void useGroupMinimum(AgentAction.UseGroupMinimum action) {
+        parts.replica().useGroupMinimum(action.minimum());
+        mailbox.accept(new AgentEvent.Woken());
+    }
+
+    @Override
     public void askPeer(AgentAction.AskPeer action) {
         // Later than half a lease, an answer could only come too late.
         parts.peers()

@@ -453,7 +453,8 @@ public final class ControllerCodec {
                         frame.getHeartbeat().getLeaseMs(),
                         ackRule(frame.getHeartbeat().getAckRule()),
                         order(frame.getHeartbeat()),
-                        frame.getHeartbeat().getHasFormerMembers());
+                        frame.getHeartbeat().getHasFormerMembers(),
+                        frame.getHeartbeat().getGroupMinimum());
             case CLUSTER ->
                 new ControllerAnswer.Members(frame.getCluster().getMembersList().stream()
                         .map(ControllerMember::getAddress)

@@ -164,6 +164,14 @@ public interface BrokerReplica {
     void useAckRule(AckRule rule);
 
     /**
+     * Sets the {@code minInSyncReplicas} that applies unless the broker has a value of its own. From the return on the broker enforces
+     * the result, and reports it in its {@link #durability}.
+     */
+    default void useGroupMinimum(int minimum) {
+        // A broker whose minimum is always configured.
+    }
+
+    /**
      * Tries whether the store takes writes. Returns the reason if it doesn't, or another reason why this replica should
      * not be master.
      */

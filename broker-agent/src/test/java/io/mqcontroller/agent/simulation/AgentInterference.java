@@ -56,7 +56,8 @@ class AgentInterference {
                     heartbeat.leaseMs(),
                     heartbeat.ackRule(),
                     heartbeat.handOver(),
-                    heartbeat.hasFormerMembers());
+                    heartbeat.hasFormerMembers(),
+                    heartbeat.groupMinimum());
         }
         return answer;
     }

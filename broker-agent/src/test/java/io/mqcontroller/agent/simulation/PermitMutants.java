@@ -62,7 +62,8 @@ final class PermitMutants {
                     change.applyAsLong(heartbeat.leaseMs()),
                     heartbeat.ackRule(),
                     heartbeat.handOver(),
-                    heartbeat.hasFormerMembers());
+                    heartbeat.hasFormerMembers(),
+                    heartbeat.groupMinimum());
             return new AgentEvent.Answered(answered.connection(), answered.request(), altered);
         }
         return answered;

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param handOver order to hand the role of master over
  * @param logOrder order to compare the log with the master's
  * @param lostTails the sender's saved tails that may hold acknowledged messages, contrary to its report
+ * @param groupMinimum the {@code minInSyncReplicas} of a sender that has no value of its own
  */
 public record LeaseAnswer(
         RoleView view,
@@ -22,7 +23,8 @@ public record LeaseAnswer(
         AckRule ackRule,
         Optional<HandOverOrder> handOver,
         Optional<LogOrder> logOrder,
-        List<String> lostTails) {
+        List<String> lostTails,
+        int groupMinimum) {
     public LeaseAnswer {
         Objects.requireNonNull(view, "view");
         Objects.requireNonNull(ackRule, "ackRule");

@@ -64,7 +64,8 @@ public final class RestoreMetadata {
                 AckRule.WEAKER,
                 Optional.empty(),
                 old.losses(),
-                Optional.empty());
+                Optional.empty(),
+                old.minimum());
     }
 
     private static Tombstone from(Tombstone old) {

@@ -17,6 +17,7 @@ import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.mastership.DamagedMasters;
 import io.mqcontroller.controller.mastership.Elections;
 import io.mqcontroller.controller.mastership.GroupAssessor;
+import io.mqcontroller.controller.mastership.GroupMinimums;
 import io.mqcontroller.controller.mastership.IdentityConflicts;
 import io.mqcontroller.controller.mastership.IdentityConflicts.Claimant;
 import io.mqcontroller.controller.mastership.LeaseGrants;
@@ -63,6 +64,7 @@ final class AgentHeartbeats {
     private final LogComparisonOrders logOrders;
     private final IdentityConflicts identities;
     private final RecordCorrections corrections;
+    private final GroupMinimums minimums;
 
     AgentHeartbeats(
             LoopClock clock,
@@ -79,6 +81,7 @@ final class AgentHeartbeats {
             LogComparisonOrders logOrders,
             IdentityConflicts identities,
             RecordCorrections corrections,
+            GroupMinimums minimums,
             ControllerObserver observer) {
         this.clock = clock;
         this.log = log;
@@ -96,6 +99,7 @@ final class AgentHeartbeats {
         this.logOrders = logOrders;
         this.identities = identities;
         this.corrections = corrections;
+        this.minimums = minimums;
         this.observer = observer;
     }
 
@@ -129,6 +133,7 @@ final class AgentHeartbeats {
                 elections.onWritable(group, clock.nowMs());
             }
         }
+        int minimum = minimums.update(group);
         log.confirm(
                 answer,
                 new Reply.Done<>(new LeaseAnswer(
@@ -138,7 +143,8 @@ final class AgentHeartbeats {
                         granted.isPresent() ? heartbeat.ackRule() : grants.ruleCountedOn(group, heartbeat.id()),
                         switchOvers.orderFor(heartbeat).or(() -> successorFor(heartbeat, group)),
                         logOrders.orderFor(heartbeat),
-                        LossAccounting.misjudgedTails(group.losses(), heartbeat.id()))));
+                        LossAccounting.misjudgedTails(group.losses(), heartbeat.id()),
+                        minimum)));
     }
 
     /** Only the leader knows the drains, the fitness and the priorities of a stopping master's slaves. */

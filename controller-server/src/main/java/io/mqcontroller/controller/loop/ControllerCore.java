@@ -26,6 +26,7 @@ import io.mqcontroller.controller.mastership.Elections;
 import io.mqcontroller.controller.mastership.EndedBrokers;
 import io.mqcontroller.controller.mastership.FlappingBrake;
 import io.mqcontroller.controller.mastership.GroupAssessor;
+import io.mqcontroller.controller.mastership.GroupMinimums;
 import io.mqcontroller.controller.mastership.IdentityConflicts;
 import io.mqcontroller.controller.mastership.LeaderTask;
 import io.mqcontroller.controller.mastership.LeaseLength;
@@ -87,6 +88,9 @@ public final class ControllerCore {
 
     /** Capability of controllers that can read {@link MetadataRecord.LifecycleChanged}; others stop at it. */
     public static final String KNOWS_LIFECYCLES = "records-8";
+
+    /** Capability of controllers that can read {@link MetadataRecord.MinimumChanged}; others stop at it. */
+    public static final String KNOWS_GROUP_MINIMUM = "records-9";
 
     private static final Logger LOG = LoggerFactory.getLogger(ControllerCore.class);
     private static final long MEND_INTERVAL_MS = 100;
@@ -178,6 +182,8 @@ public final class ControllerCore {
         forwarding = new HeartbeatForwarding(
                 clock, consensus, log, liveness, heartbeats, observer, ControllerSettings.RELAY_INTERVAL_MS);
         LogComparisonOrders logOrders = new LogComparisonOrders(log, agents);
+        GroupMinimums minimums =
+                new GroupMinimums(clock, log, liveness, agents, () -> consensus.allKnow(KNOWS_GROUP_MINIMUM));
         requests = new RequestHandler(
                 clock,
                 log,
@@ -208,6 +214,7 @@ public final class ControllerCore {
                         logOrders,
                         identities,
                         corrections,
+                        minimums,
                         observer),
                 new EndedBrokers(clock, log, liveness, elections, leases, assessor, observer),
                 new GroupInspection(
@@ -259,6 +266,7 @@ public final class ControllerCore {
                 new LeaseLength(lease, clock, log),
                 identities,
                 corrections,
+                minimums,
                 agents::clear,
                 lags::clear);
     }

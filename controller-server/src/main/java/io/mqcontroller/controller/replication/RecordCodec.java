@@ -126,6 +126,8 @@ public final class RecordCodec {
                         .setGroup(encode(r.group()))
                         .setCause(r.cause().name());
             case MetadataRecord.LifecycleChanged r -> builder.setLifecycleChanged(encode(r.group(), r.lifecycle()));
+            case MetadataRecord.MinimumChanged r ->
+                builder.getMinimumChangedBuilder().setGroup(encode(r.group())).setMinimum(r.minimum());
             case MetadataRecord.MasterLeaseChanged r ->
                 builder.getMasterLeaseChangedBuilder().setLeaseMs(r.leaseMs());
         }
@@ -219,6 +221,9 @@ public final class RecordCodec {
                         decode(noted.getGroup()), MetadataRecord.CauseNoted.Cause.valueOf(noted.getCause()));
             case LIFECYCLE_CHANGED:
                 return decode(record.getLifecycleChanged());
+            case MINIMUM_CHANGED:
+                var minimum = record.getMinimumChanged();
+                return new MetadataRecord.MinimumChanged(decode(minimum.getGroup()), minimum.getMinimum());
             case MASTER_LEASE_CHANGED:
                 return new MetadataRecord.MasterLeaseChanged(
                         record.getMasterLeaseChanged().getLeaseMs());

@@ -37,7 +37,8 @@ public final class SnapshotCodec {
     private static final int FORMAT_WITHOUT_PARTED_LOGS = 5;
     private static final int FORMAT_WITHOUT_MARKS = 6;
     private static final int FORMAT_WITHOUT_LIFECYCLES = 7;
-    private static final int FORMAT = 8;
+    private static final int FORMAT_WITHOUT_MINIMUMS = 8;
+    private static final int FORMAT = 9;
 
     private SnapshotCodec() {}
 
@@ -134,8 +135,11 @@ public final class SnapshotCodec {
 
     /** The oldest format that can hold the whole state, so that older versions can go on reading snapshots. */
     private static int formatOf(ReplicatedState state) {
-        if (state.metadata().lifecycles().size() > 0) {
+        if (hasAnyGroup(state, group -> group.minimum() > 1)) {
             return FORMAT;
+        }
+        if (state.metadata().lifecycles().size() > 0) {
+            return FORMAT_WITHOUT_MINIMUMS;
         }
         if (state.metadata().pause().isPresent() || hasAnyGroup(state, BrokerGroup::needsVersion7)) {
             return FORMAT_WITHOUT_LIFECYCLES;
@@ -187,7 +191,8 @@ public final class SnapshotCodec {
                 .setMasterEpoch(group.masterEpoch())
                 .addAllSyncStateSet(RecordCodec.encode(group.syncStateSet().members()))
                 .setSyncStateSetEpoch(group.syncStateSet().epoch())
-                .setAllInSync(group.weakestAckRule() == AckRule.ALL_IN_SYNC);
+                .setAllInSync(group.weakestAckRule() == AckRule.ALL_IN_SYNC)
+                .setMinimum(group.minimum() > 1 ? group.minimum() : 0);
         group.promotion().map(RecordCodec::encode).ifPresent(builder::setPromotion);
         group.pause().map(RecordCodec::encode).ifPresent(builder::setPause);
         builder.addAllLosses(LossCodec.encodeAll(group.losses()));
@@ -247,6 +252,7 @@ public final class SnapshotCodec {
                 group.getAllInSync() ? AckRule.ALL_IN_SYNC : AckRule.WEAKER,
                 group.hasPromotion() ? Optional.of(RecordCodec.decode(group.getPromotion())) : Optional.empty(),
                 LossCodec.decodeAll(group.getLossesList()),
-                group.hasPause() ? Optional.of(RecordCodec.decode(group.getPause(), false)) : Optional.empty());
+                group.hasPause() ? Optional.of(RecordCodec.decode(group.getPause(), false)) : Optional.empty(),
+                Math.max(1, group.getMinimum()));
     }
 }

@@ -33,6 +33,7 @@ import java.util.TreeMap;
  * @param promotion ends when master or SyncStateSet change, and with a lease that keeps no former member
  * @param losses open ones, and resolved ones whose files still exist; the oldest first
  * @param pause of this group alone; see {@link ClusterMetadata#pauseOf}
+ * @param minimum the {@code minInSyncReplicas} of its brokers that have no value of their own
  */
 public record BrokerGroup(
         GroupKey key,
@@ -45,7 +46,8 @@ public record BrokerGroup(
         AckRule weakestAckRule,
         Optional<Promotion> promotion,
         List<MessageLoss> losses,
-        Optional<ElectionPause> pause) {
+        Optional<ElectionPause> pause,
+        int minimum) {
     public BrokerGroup {
         Objects.requireNonNull(key, "key");
         Objects.requireNonNull(master, "master");
@@ -57,7 +59,7 @@ public record BrokerGroup(
         replicas = Collections.unmodifiableSortedMap(new TreeMap<>(replicas));
     }
 
-    /** A group without losses and without a pause. */
+    /** A group without losses and without a pause, and with a minimum of one. */
     public BrokerGroup(
             GroupKey key,
             SortedMap<BrokerId, Replica> replicas,
@@ -79,7 +81,8 @@ public record BrokerGroup(
                 weakestAckRule,
                 promotion,
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                1);
     }
 
     public boolean hasOpenLoss() {
@@ -132,7 +135,8 @@ public record BrokerGroup(
                 weakestAckRule,
                 promotion,
                 losses,
-                pause);
+                pause,
+                minimum);
     }
 
     BrokerGroup replay(MetadataRecord.ReplicaRegistered r) {
@@ -164,7 +168,8 @@ public record BrokerGroup(
                 weakestAckRule,
                 Optional.empty(),
                 losses,
-                pause);
+                pause,
+                minimum);
     }
 
     /** The group after this record; assigns, decides nothing. */
@@ -180,7 +185,8 @@ public record BrokerGroup(
                 weakestAckRule,
                 Optional.empty(),
                 losses,
-                pause);
+                pause,
+                minimum);
     }
 
     BrokerGroup replay(MetadataRecord.ReplicasRemoved r) {
@@ -198,6 +204,22 @@ public record BrokerGroup(
         return with(replicas, weakestAckRule, r.promotion());
     }
 
+    BrokerGroup replay(MetadataRecord.MinimumChanged r) {
+        return new BrokerGroup(
+                key,
+                replicas,
+                nextBrokerId,
+                everElected,
+                master,
+                masterEpoch,
+                syncStateSet,
+                weakestAckRule,
+                promotion,
+                losses,
+                pause,
+                r.minimum());
+    }
+
     BrokerGroup with(List<MessageLoss> newLosses, Optional<ElectionPause> newPause) {
         return new BrokerGroup(
                 key,
@@ -210,7 +232,8 @@ public record BrokerGroup(
                 weakestAckRule,
                 promotion,
                 newLosses,
-                newPause);
+                newPause,
+                minimum);
     }
 
     private BrokerGroup with(Replica changed) {
@@ -229,7 +252,8 @@ public record BrokerGroup(
                 rule,
                 newPromotion,
                 losses,
-                pause);
+                pause,
+                minimum);
     }
 
     /** Clears {@link Replica#partedAt} of members of the set: they have the master's log. */

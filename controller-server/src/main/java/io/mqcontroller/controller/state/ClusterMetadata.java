@@ -161,6 +161,7 @@ public record ClusterMetadata(
             case MetadataRecord.PromotionChanged changed -> group.replay(changed);
             case MetadataRecord.LossesChanged changed -> group.with(changed.losses(), group.pause());
             case MetadataRecord.PauseChanged changed -> group.with(group.losses(), changed.pause());
+            case MetadataRecord.MinimumChanged changed -> group.replay(changed);
             case MetadataRecord.CauseNoted _ -> group;
             case MetadataRecord.WeakestAckRuleChanged changed -> group.replay(changed);
             case MetadataRecord.GroupCreated _, MetadataRecord.GroupRemoved _, MetadataRecord.LifecycleChanged _ ->

@@ -176,6 +176,15 @@ public sealed interface MetadataRecord {
     /** Sets {@link ClusterMetadata#lifecycleOf}, also of a group that is not registered. Of version 8. */
     record LifecycleChanged(GroupKey group, Lifecycle lifecycle) implements OfGroup {}
 
+    /** Sets {@link BrokerGroup#minimum}. Of version 9. */
+    record MinimumChanged(GroupKey group, int minimum) implements OfGroup {
+        public MinimumChanged {
+            if (minimum < 1) {
+                throw new IllegalArgumentException("a minimum of " + minimum + " replicas");
+            }
+        }
+    }
+
     /** Removes replicas. Earlier records took the role of master from them, and removed them from the SyncStateSet. */
     record ReplicasRemoved(GroupKey group, SortedSet<BrokerId> ids) implements OfGroup {
         public ReplicasRemoved {

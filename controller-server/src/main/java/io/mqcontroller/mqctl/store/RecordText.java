@@ -56,6 +56,7 @@ final class RecordText {
             case MetadataRecord.GlobalPauseChanged r -> "elections of all groups " + text(r.pause());
             case MetadataRecord.LifecycleChanged r ->
                 "phase: " + r.lifecycle().phase().code();
+            case MetadataRecord.MinimumChanged r -> "an unset minInSyncReplicas is " + r.minimum();
             case MetadataRecord.CauseNoted r ->
                 "cause: " + r.cause().name().toLowerCase(Locale.ROOT).replace('_', ' ');
             case MetadataRecord.ReplicasRemoved r ->

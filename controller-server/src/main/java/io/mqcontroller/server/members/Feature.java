@@ -19,7 +19,10 @@ public enum Feature {
                     + " losses are recorded, and elections can be paused"),
     LIFECYCLES(
             ControllerCore.KNOWS_LIFECYCLES,
-            "the addition and the retirement of a group are recorded, and a retired group stays out");
+            "the addition and the retirement of a group are recorded, and a retired group stays out"),
+    GROUP_MINIMUM(
+            ControllerCore.KNOWS_GROUP_MINIMUM,
+            "a group that has had three replicas in sync keeps its minInSyncReplicas of 2 across restarts");
 
     private final String capability;
     private final String meaning;

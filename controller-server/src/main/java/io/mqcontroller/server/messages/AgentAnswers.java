@@ -68,6 +68,7 @@ public final class AgentAnswers {
                 .setHasFormerMembers(answer.leaseMs() > 0
                         && answer.view().group().promotion().isPresent())
                 .addAllLostTails(answer.lostTails())
+                .setGroupMinimum(answer.groupMinimum())
                 .setAckRule(
                         answer.ackRule() == AckRule.ALL_IN_SYNC
                                 ? io.mqcontroller.proto.controller.AckRule.ALL_IN_SYNC

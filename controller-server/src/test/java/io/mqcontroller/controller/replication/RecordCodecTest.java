@@ -228,6 +228,28 @@ class RecordCodecTest {
                 SnapshotCodec.read(new ByteArrayInputStream(HexFormat.of().parseHex(golden("snapshot-v8.hex")))));
     }
 
+    /** What version 9 of the records added. */
+    private static final DecidedBatch WITH_MINIMUM =
+            new DecidedBatch(7, 2, List.of(new MetadataRecord.MinimumChanged(GROUP, 2)));
+
+    @Test
+    void bytesOfAMinimumStayAsTheyWereFirstWritten() throws IOException {
+        assertEquals(
+                golden("records-v9.hex"),
+                HexFormat.of().formatHex(RecordCodec.encode(WITH_MINIMUM).toByteArray()));
+        assertEquals(WITH_MINIMUM, RecordCodec.decode(Bytes.wrap(HexFormat.of().parseHex(golden("records-v9.hex")))));
+
+        ReplicatedState state = ReplicatedState.EMPTY
+                .replay(new DecidedBatch(7, 1, WITH_AGENTS.records()))
+                .replay(WITH_MINIMUM);
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        SnapshotCodec.write(state, out);
+        assertEquals(golden("snapshot-v9.hex"), HexFormat.of().formatHex(out.toByteArray()));
+        assertEquals(
+                state,
+                SnapshotCodec.read(new ByteArrayInputStream(HexFormat.of().parseHex(golden("snapshot-v9.hex")))));
+    }
+
     /** What version 6 of the records added. */
     private static final DecidedBatch WITH_PARTED_LOG = new DecidedBatch(
             7, 8, List.of(new MetadataRecord.ReplicaLogParted(GROUP, new BrokerId(2), OptionalLong.of(12_243_538))));
@@ -402,12 +424,13 @@ class RecordCodecTest {
                         WITH_PARTED_LOG,
                         WITH_MARKS,
                         withLosses(),
-                        WITH_LIFECYCLE)
+                        WITH_LIFECYCLE,
+                        WITH_MINIMUM)
                 .flatMap(batch -> batch.records().stream())
                 .map(Object::getClass)
                 .collect(Collectors.toSet());
         List<Class<?>> kinds = kindsOf(MetadataRecord.class).toList();
-        assertEquals(18, kinds.size());
+        assertEquals(19, kinds.size());
         kinds.forEach(kind -> assertTrue(written.contains(kind), kind + " has no golden bytes"));
     }
 

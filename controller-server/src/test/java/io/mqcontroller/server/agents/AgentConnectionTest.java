@@ -194,7 +194,8 @@ class AgentConnectionTest {
                 AckRule.ALL_IN_SYNC,
                 Optional.empty(),
                 Optional.empty(),
-                List.of())));
+                List.of(),
+                1)));
         ServerFrame answer = agent.call(request()
                 .setHeartbeat(heartbeat()
                         .setRegisteredMs(60_000)

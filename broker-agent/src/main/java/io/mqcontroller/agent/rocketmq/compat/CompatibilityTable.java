@@ -369,6 +369,7 @@ public final class CompatibilityTable {
                     overrides(
                             ROCKETMQ + STORE_CONFIG,
                             "getMaxMessageSize getTimerMaxDelaySec getTimerCongestNumEachSlot getMaxLmqConsumeQueueNum",
+                            "getMinInSyncReplicas setMinInSyncReplicas setInSyncReplicas setAllAckInSyncStateSet",
                             "isAllAckInSyncStateSet isEnableBuildConsumeQueueConcurrently getFileReservedTime"
                                     + " getDeleteFileBatchMax getFlushConsumeQueueThoroughInterval"),
                     overrides(

@@ -20,6 +20,10 @@ public final class AgentStoreConfig extends MessageStoreConfig {
 
     private volatile long thisSyncRequestWallMs;
 
+    private volatile boolean thisMinimumIsWritten;
+    private volatile int thisMinimum = 1;
+    private int thisGroupMinimum = 1;
+
     /** The size of the accepted message that a thread is storing again; 0: it is storing a new one. */
     @SuppressWarnings("ThreadLocalUsage") // Each store has its own.
     private final ThreadLocal<Integer> thisCopyBytes = ThreadLocal.withInitial(() -> 0);
@@ -131,5 +135,55 @@ public final class AgentStoreConfig extends MessageStoreConfig {
 
     public void useAllInSync(boolean allInSync) {
         weakerRuleAllowed = !allInSync;
+    }
+
+    /** Whether {@code minInSyncReplicas} was set, at the start or since. Otherwise it follows the group. */
+    public boolean isMinimumWritten() {
+        return thisMinimumIsWritten;
+    }
+
+    /** Sets the minimum that the controllers have decided for the group. */
+    public synchronized void useGroupMinimum(int minimum) {
+        thisGroupMinimum = minimum;
+        deriveMinimum();
+    }
+
+    @Override
+    public int getMinInSyncReplicas() {
+        return thisMinimum;
+    }
+
+    @Override
+    public synchronized void setMinInSyncReplicas(int minimum) {
+        thisMinimumIsWritten = true;
+        enforceMinimum(minimum);
+    }
+
+    @Override
+    public synchronized void setInSyncReplicas(int copies) {
+        super.setInSyncReplicas(copies);
+        deriveMinimum();
+    }
+
+    @Override
+    public synchronized void setAllAckInSyncStateSet(boolean allAck) {
+        super.setAllAckInSyncStateSet(allAck);
+        deriveMinimum();
+    }
+
+    /**
+     * All-ack ignores {@code inSyncReplicas}, so that number of copies becomes a floor. Without all-ack a minimum would stop writes, but
+     * protect none.
+     */
+    private void deriveMinimum() {
+        if (!thisMinimumIsWritten) {
+            enforceMinimum(wantsAllInSync() ? Math.max(thisGroupMinimum, getInSyncReplicas()) : 1);
+        }
+    }
+
+    private void enforceMinimum(int minimum) {
+        thisMinimum = minimum;
+        // The response to getBrokerConfig reads RocketMQ's field.
+        super.setMinInSyncReplicas(minimum);
     }
 }

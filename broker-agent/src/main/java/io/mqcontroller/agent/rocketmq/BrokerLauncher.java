@@ -110,7 +110,7 @@ final class BrokerLauncher {
         try {
             if (arguments.check()) {
                 store.check();
-                listLinesForRemoval(settings, arguments.file().get());
+                listLinesForRemoval(settings);
                 say("found nothing in " + arguments.file().get() + " or " + files.root() + " that prevents a start");
                 return;
             } else if (arguments.resetStore()) {
@@ -161,10 +161,10 @@ final class BrokerLauncher {
         return enabled.keySet().stream().filter(enabled::get).collect(Collectors.toSet());
     }
 
-    private static void listLinesForRemoval(BrokerSettings settings, Path file) {
-        List<String> lines = settings.missingWithoutAgent(file);
+    private static void listLinesForRemoval(BrokerSettings settings) {
+        List<String> lines = settings.missingWithoutAgent();
         if (!lines.isEmpty()) {
-            say("before you remove the agent, set these lines in " + file
+            say("before you remove the agent, set these lines in " + settings.file()
                     + ", or RocketMQ's own broker can lose messages:");
             lines.forEach(System.out::println);
         }

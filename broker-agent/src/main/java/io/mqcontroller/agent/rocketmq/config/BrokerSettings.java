@@ -44,6 +44,7 @@ import org.apache.rocketmq.store.config.FlushDiskType;
  * @param unreplicatedFeatures see {@link Durability}
  */
 public record BrokerSettings(
+        Path file,
         BrokerConfig broker,
         NettyServerConfig server,
         NettyClientConfig client,
@@ -98,6 +99,7 @@ public record BrokerSettings(
         notices.addAll(CredentialsCheck.warnings(properties));
         notices.addAll(UncopiedProgress.warnings(parts));
         BrokerSettings settings = new BrokerSettings(
+                file,
                 broker,
                 server,
                 client,
@@ -208,7 +210,7 @@ public record BrokerSettings(
     }
 
     /** The lines that this broker's file needs before RocketMQ's own launcher starts it. */
-    public List<String> missingWithoutAgent(Path file) {
+    public List<String> missingWithoutAgent() {
         return BrokerDefaults.missingWithoutAgent(properties, BrokerConf.readAsRocketMq(file));
     }
 

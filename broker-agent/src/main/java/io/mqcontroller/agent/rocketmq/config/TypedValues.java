@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Finds values of {@code broker.conf} that RocketMQ can't read: it keeps its default then, without a word, so that a
@@ -35,23 +36,45 @@ final class TypedValues {
         return notices;
     }
 
+    /**
+     * Returns a value as RocketMQ spells it.
+     *
+     * @throws IllegalArgumentException if RocketMQ would ignore or misread it
+     */
+    static String require(String key, String value, List<Object> parts) {
+        if (value.chars().anyMatch(Character::isISOControl)) {
+            throw new IllegalArgumentException("the value of " + key + " has a control character; remove it");
+        }
+        Class<?> type = parts.stream()
+                .flatMap(part -> getter(part, key).stream())
+                .<Class<?>>map(Method::getReturnType)
+                .findFirst()
+                .orElse(String.class);
+        return isReadable(value, type)
+                ? value
+                : choice(value, type).orElseThrow(() -> new IllegalArgumentException(key + " must be " + kind(type)));
+    }
+
+    private static Optional<String> choice(String written, Class<?> type) {
+        return Stream.ofNullable(type.getEnumConstants())
+                .flatMap(Arrays::stream)
+                .map(Object::toString)
+                .filter(choice -> letters(choice).equals(letters(written)))
+                .findFirst();
+    }
+
     private static Optional<String> settle(Properties conf, String key, Object part, Method getter) {
         String written = conf.getProperty(key);
         if (written.isEmpty() || isReadable(written, getter.getReturnType())) {
             return Optional.empty();
         }
-        Object[] choices = getter.getReturnType().getEnumConstants();
-        if (choices != null) {
-            for (Object choice : choices) {
-                if (letters(choice.toString()).equals(letters(written))) {
-                    conf.setProperty(key, choice.toString());
-                    return Optional.of(key + "=" + written + " is read as " + choice
-                            + "; RocketMQ's own broker would ignore it, because it requires the exact name");
-                }
-            }
+        Optional<String> choice = choice(written, getter.getReturnType());
+        if (choice.isPresent()) {
+            conf.setProperty(key, choice.get());
+            return Optional.of(key + "=" + written + " is read as " + choice.get()
+                    + "; RocketMQ's own broker would ignore it, because it requires the exact name");
         }
-        return Optional.of(key + "=" + written + " is ignored: expected "
-                + (choices == null ? kind(getter.getReturnType()) : "one of " + Arrays.toString(choices)) + "; using "
+        return Optional.of(key + "=" + written + " is ignored: expected " + kind(getter.getReturnType()) + "; using "
                 + BrokerDefaults.of(key).orElseGet(() -> String.valueOf(byDefault(part, getter))));
     }
 
@@ -76,6 +99,9 @@ final class TypedValues {
     }
 
     private static String kind(Class<?> type) {
+        if (type.isEnum()) {
+            return "one of " + Arrays.toString(type.getEnumConstants());
+        }
         if (type == boolean.class) {
             return "true or false";
         }

@@ -1,14 +1,16 @@
 package io.mqcontroller.agent.rocketmq.config;
 
+import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.proto.config.BrokerConfEditor;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
-import org.apache.rocketmq.broker.BrokerPathConfigHelper;
+import java.util.TreeSet;
 import org.apache.rocketmq.common.AbortProcessException;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
@@ -17,22 +19,20 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Checks, writes and applies the changes of {@code mqadmin updateBrokerConfig}. RocketMQ would apply any key, and replace the file by
- * all its values, unescaped.
+ * Checks, writes and applies the changes of {@code mqadmin updateBrokerConfig}, each by its {@link KeyClass}.
+ * RocketMQ would apply any key, and replace the file by all its values, unescaped.
  */
 @NullMarked
 public final class WrittenConfiguration extends Configuration {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
 
-    private static final Pattern PROGRAMS_AND_PATHS =
-            Pattern.compile("roleChangeCommand|.*(PlugIn|Provider|Strategy|Home|Path).*");
-
-    private final Path file = Path.of(BrokerPathConfigHelper.getBrokerConfigPath());
+    private final BrokerSettings settings;
     private final Set<String> keys;
 
     private WrittenConfiguration(BrokerSettings settings) {
         super(LOG, settings.broker(), settings.server(), settings.client(), settings.store());
         registerConfig(settings.properties());
+        this.settings = settings;
         keys = BrokerSettings.keys(settings.parts());
     }
 
@@ -44,27 +44,61 @@ public final class WrittenConfiguration extends Configuration {
     @Override
     public void update(Properties request) {
         SortedMap<String, String> changes = new TreeMap<>();
-        request.stringPropertyNames()
-                .forEach(key -> changes.put(key, request.getProperty(key).strip()));
+        Properties effectiveNow = new Properties();
+        List<String> deferred = new ArrayList<>();
         try {
-            changes.forEach(this::check);
-            BrokerConfEditor.set(file, changes, keys);
+            for (String key : new TreeSet<>(request.stringPropertyNames())) {
+                KeyClass keyClass = acceptedClassOf(key);
+                String value = TypedValues.require(key, request.getProperty(key).strip(), settings.parts());
+                changes.put(key, value);
+                if (keyClass == KeyClass.NOW) {
+                    effectiveNow.setProperty(key, value);
+                } else {
+                    deferred.add(key);
+                }
+            }
+            requireStart(changes);
+            write(changes, deferred);
         } catch (IllegalArgumentException e) {
             throw new AbortProcessException(ResponseCode.NO_PERMISSION, "nothing was changed: " + e.getMessage());
-        } catch (IOException e) {
-            LOG.error("cannot write " + file + ", so the change lasts only until a restart", e);
         }
-        super.update(request);
+        super.update(effectiveNow);
     }
 
-    private void check(String key, String value) {
-        if (!keys.contains(key) || PROGRAMS_AND_PATHS.matcher(key).matches()) {
-            throw new IllegalArgumentException(
-                    key + " cannot be changed at run time; edit " + file + ", and restart the broker");
+    private KeyClass acceptedClassOf(String key) {
+        String editFile = "edit " + settings.file() + ", and restart the broker";
+        KeyClass keyClass = KeyClass.of(key)
+                .filter(_ -> keys.contains(key))
+                .orElseThrow(() -> new IllegalArgumentException(key
+                        + " is not a key that this broker can change at run time; check its spelling, or " + editFile));
+        keyClass.rejection(editFile).ifPresent(reason -> {
+            throw new IllegalArgumentException(key + " cannot be changed at run time, because " + reason);
+        });
+        return keyClass;
+    }
+
+    /** Rejects values with which the agent would not start again. */
+    private void requireStart(SortedMap<String, String> changes) {
+        Properties changed = new Properties();
+        changed.putAll(settings.properties());
+        changed.putAll(changes);
+        AgentConfig.withoutHost(changed);
+    }
+
+    private void write(SortedMap<String, String> changes, List<String> deferred) {
+        Path file = settings.file();
+        try {
+            BrokerConfEditor.set(file, changes, keys);
+        } catch (IOException e) {
+            if (!deferred.isEmpty()) {
+                throw new IllegalArgumentException(
+                        String.join(", ", deferred) + " can change only with a restart, and " + file
+                                + " cannot be written (" + e + "); edit the file, and restart the broker",
+                        e);
+            }
+            LOG.error("cannot write " + file + ", so the change lasts only until a restart", e);
         }
-        if (value.chars().anyMatch(Character::isISOControl)) {
-            throw new IllegalArgumentException("the value of " + key + " has a control character; remove it");
-        }
+        deferred.forEach(key -> LOG.warn("agent: the new value of {} takes effect at the next start", key));
     }
 
     /** Writes nothing, because {@link #update} has written the changed keys. */

@@ -66,7 +66,7 @@ class DurableDefaultsTest {
 
         assertDurable(false, settings);
         assertEquals(5000, settings.store().getHaSendHeartbeatInterval());
-        assertEquals(List.of(), settings.missingWithoutAgent(file));
+        assertEquals(List.of(), settings.missingWithoutAgent());
     }
 
     @ParameterizedTest
@@ -116,13 +116,13 @@ class DurableDefaultsTest {
 
     @Test
     void theLinesForRocketMqsOwnBrokerAreListedUntilTheyAreAdded() throws IOException {
-        assertEquals(DURABLE, read("").missingWithoutAgent(file));
-        assertEquals(DURABLE, read(rewritten()).missingWithoutAgent(file));
+        assertEquals(DURABLE, read("").missingWithoutAgent());
+        assertEquals(DURABLE, read(rewritten()).missingWithoutAgent());
         assertEquals(
                 DURABLE.subList(1, 2),
                 read(String.join("\n", DURABLE).replace("SYNC_FLUSH", "sync_flush"))
-                        .missingWithoutAgent(file));
-        assertEquals(List.of(), read(rewritten() + String.join("\n", DURABLE)).missingWithoutAgent(file));
+                        .missingWithoutAgent());
+        assertEquals(List.of(), read(rewritten() + String.join("\n", DURABLE)).missingWithoutAgent());
     }
 
     /** What {@code mqadmin updateBrokerConfig} leaves of the file of an unmodified broker. */

@@ -14,10 +14,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Properties;
 import org.apache.rocketmq.common.AbortProcessException;
+import org.apache.rocketmq.store.config.FlushDiskType;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes keys as {@code mqadmin updateBrokerConfig} does. */
@@ -88,6 +90,56 @@ class WrittenConfigurationTest {
         update(settings, "brokerPermission", "4");
 
         assertEquals(4, settings.broker().getBrokerPermission());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "brokerRole, ASYNC_MASTER, mqctl group switchover",
+        "brokerId, 0, mqctl group switchover",
+        "duplicationEnable, true, controllers assign",
+        "enableControllerMode, false, controllers assign",
+        "brokerName, other, restart the broker",
+        "storePathCommitLog, /tmp, restart the broker",
+        "mappedFileSizeCommitLog, 1024, stored data",
+        "syncFromLastFile, true, lose",
+        "flushDiskTyp, SYNC_FLUSH, not a key",
+        "allAckInSyncStateSet, ture, true or false",
+        "allAckInSyncStateSet, '', true or false",
+        "fileReservedTime, 48h, whole number",
+        "flushDiskType, SYNC, SYNC_FLUSH",
+        "masterLeaseMillis, 1, 300",
+        "controllerAddr, '', controllerAddr is missing"
+    })
+    void aRejectedChangeHasARemedyAndAppliesNothing(String key, String value, String remedy) {
+        BrokerSettings settings = start();
+        List<String> before = settings.lines(BrokerArguments.Print.ALL);
+
+        String error = rejection(settings, "traceOn", "false", key, value);
+
+        assertTrue(error.contains(key) && error.contains(remedy), error);
+        assertEquals(before, settings.lines(BrokerArguments.Print.ALL));
+    }
+
+    /** RocketMQ chooses its flush service at startup, and casts it by the current value. */
+    @Test
+    void theFlushTypeChangesWithTheNextStart() throws IOException {
+        Files.writeString(file, MINIMAL + "flushDiskType=ASYNC_FLUSH\n");
+        BrokerSettings settings = start();
+
+        update(settings, "flushDiskType", "sync_flush", "maxMessageSize", "1024");
+
+        assertEquals(FlushDiskType.ASYNC_FLUSH, settings.store().getFlushDiskType());
+        assertEquals(1024, settings.store().getMaxMessageSize());
+        assertEquals("SYNC_FLUSH", BrokerConf.readAsRocketMq(file).getProperty("flushDiskType"));
+        assertEquals(FlushDiskType.SYNC_FLUSH, start().store().getFlushDiskType());
+    }
+
+    @Test
+    void aChangeThatNeedsARestartFailsIfItCannotBeWritten() throws IOException {
+        BrokerSettings settings = start();
+        Files.delete(file);
+
+        assertTrue(rejection(settings, "flushDiskType", "ASYNC_FLUSH").contains("cannot be written"));
     }
 
     private BrokerSettings start() {

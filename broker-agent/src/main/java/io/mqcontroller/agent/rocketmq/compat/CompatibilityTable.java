@@ -96,6 +96,7 @@ public final class CompatibilityTable {
     enum Hidden {
         HA_SERVICE_OF_STORE(STORE, "haService", type("store/ha/HAService")),
         LOCK_FILE(STORE, "lockFile", "Ljava/io/RandomAccessFile;"),
+        CLEANER_THREAD(STORE, "scheduledExecutorService", "Ljava/util/concurrent/ScheduledExecutorService;"),
         INDEX(STORE, "indexService", type("store/index/IndexService")),
         DISPATCHER(STORE, "reputMessageService", type(STORE + "$ReputMessageService")),
         DISPATCH_OFFSET(STORE + "$ReputMessageService", "reputFromOffset", "J"),
@@ -371,7 +372,7 @@ public final class CompatibilityTable {
                             "getMaxMessageSize getTimerMaxDelaySec getTimerCongestNumEachSlot getMaxLmqConsumeQueueNum",
                             "getMinInSyncReplicas setMinInSyncReplicas setInSyncReplicas setAllAckInSyncStateSet",
                             "isAllAckInSyncStateSet isEnableBuildConsumeQueueConcurrently getFileReservedTime"
-                                    + " getDeleteFileBatchMax getFlushConsumeQueueThoroughInterval"),
+                                    + " setFileReservedTime getDeleteFileBatchMax getFlushConsumeQueueThoroughInterval"),
                     overrides(
                             ROCKETMQ + COMPACTION_LOGS,
                             "load doDispatch getMessage flush getCompactionLogPath getCompactionCqPath"),
@@ -701,7 +702,7 @@ public final class CompatibilityTable {
                             ROCKETMQ + "store/CommitLog",
                             "asyncPutMessage asyncPutMessages handleDiskFlushAndHA handleHA recoverNormally",
                             "recoverAbnormally truncateDirtyFiles getConfirmOffset appendData"),
-                    overrides(ROCKETMQ + STORE, "load recover start shutdown asyncPutMessage doDispatch"),
+                    overrides(ROCKETMQ + STORE, "load recover start shutdown asyncPutMessage doDispatch addScheduleTask"),
                     overrides(ROCKETMQ + STORE + "$CleanCommitLogService", "deleteExpiredFiles isSpaceToDelete"),
                     overrides(ROCKETMQ + "store/AllocateMappedFileService", "mmapOperation"),
                     overrides(ROCKETMQ + "store/ConsumeQueue", "recover putMessagePositionInfo"),

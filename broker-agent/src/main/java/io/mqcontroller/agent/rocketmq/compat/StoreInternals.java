@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.ExecutorService;
 import java.util.function.BiFunction;
 import java.util.function.ObjIntConsumer;
 import java.util.function.UnaryOperator;
@@ -50,6 +51,11 @@ public final class StoreInternals {
     /** Replaces the store's replication before the store is loaded. In controller mode RocketMQ offers no choice of it. */
     public static void replaceReplication(DefaultMessageStore store, AutoSwitchHAService replication) {
         set(Hidden.HA_SERVICE_OF_STORE, store, replication);
+    }
+
+    /** The single thread on which RocketMQ deletes files of the commit log. */
+    public static ExecutorService cleanerThread(DefaultMessageStore store) {
+        return (ExecutorService) get(Hidden.CLEANER_THREAD, store);
     }
 
     /** The index of messages by key. The store's own query cannot cope with the entries of truncated messages. */

@@ -18,6 +18,8 @@ public final class AgentStoreConfig extends MessageStoreConfig {
     /** RocketMQ lists every field as a key, unless its name begins with "this". */
     private volatile IntUnaryOperator thisExpirable = IntUnaryOperator.identity();
 
+    private volatile boolean thisRetentionWritten;
+
     private volatile long thisSyncRequestWallMs;
 
     private volatile boolean thisMinimumIsWritten;
@@ -28,13 +30,25 @@ public final class AgentStoreConfig extends MessageStoreConfig {
     @SuppressWarnings("ThreadLocalUsage") // Each store has its own.
     private final ThreadLocal<Integer> thisCopyBytes = ThreadLocal.withInitial(() -> 0);
 
-    /** How long this store keeps its messages, unless one of them is pending. */
+    /** How long this store keeps its messages, unless one of them is pending or unconsumed. */
     public static Duration retentionOf(MessageStore store) {
         return Duration.ofHours(((AgentStoreConfig) store.getMessageStoreConfig()).configuredRetentionHours());
     }
 
     int configuredRetentionHours() {
         return super.getFileReservedTime();
+    }
+
+    /** Only a value that a person has written gets here. */
+    @Override
+    public void setFileReservedTime(int hours) {
+        super.setFileReservedTime(hours);
+        thisRetentionWritten = true;
+    }
+
+    /** Whether {@code fileReservedTime} is set. Otherwise an expired file stays for consumers that have not read it. */
+    public boolean hasWrittenRetention() {
+        return thisRetentionWritten;
     }
 
     /** @param expirable tells how many of the log's first so many files may expire; it does no I/O, and does not throw */
@@ -52,7 +66,8 @@ public final class AgentStoreConfig extends MessageStoreConfig {
     @Override
     public int getDeleteFileBatchMax() {
         int expirable = thisExpirable.applyAsInt(super.getDeleteFileBatchMax());
-        return expirable == 0 ? super.getDeleteFileBatchMax() : expirable;
+        // The hold may have moved back since the cleaner asked for the retention.
+        return expirable == 0 && isCleanFileForciblyEnable() ? super.getDeleteFileBatchMax() : Math.max(1, expirable);
     }
 
     /** Lifts the limits below for this thread, as far as a copy of this size needs; 0 restores them. */

@@ -1,5 +1,7 @@
 """Tests the playbook's decisions without machines: python3 -m unittest discover integration-tests/src/test/python"""
 import os
+import re
+import shutil
 import sys
 import tempfile
 import unittest
@@ -14,7 +16,7 @@ sys.path.insert(0, str(HOME / 'conf/ansible/roles/mqcontroller/module_utils'))
 from mqcontroller import checks, inspection, installer, plan
 from mqcontroller.inventory import Inventory, Machine
 from mqcontroller.state import State
-from mqcontroller.system import Failure, attempt, fingerprints, unpack, write
+from mqcontroller.system import Failure, attempt, fingerprints, parse_settings, unpack, write
 
 
 class PlaybookTest(unittest.TestCase):
@@ -31,7 +33,7 @@ class PlaybookTest(unittest.TestCase):
             'archive': 'a.tar', 'archive_checksum': '', 'rocketmq_archive': 'r.zip', 'rocketmq_archive_checksum': '',
             'java_home': '', 'packages': [], 'state_dir': '', 'cluster': 'C', 'controller_group': 'g', 'operators': ['admin'], 'wait_minutes': 1, 'restore': '',
             'certificate_days': 1,
-            'controller_dir': f'{self.desk}/controller', 'broker_dir': f'{self.desk}/broker', 'fail_unconfirmed_sends': False,
+            'controller_dir': f'{self.desk}/controller', 'broker_dir': f'{self.desk}/broker', 'fail_unconfirmed_sends': '',
             **{f'{kind}_settings': {} for kind in ('controller', 'namesrv', 'broker', 'kernel')},
             **{f'{kind}_java_opts': '' for kind in ('controller', 'namesrv', 'broker')},
             **variables}, {'java_home': '', **(found or {})}) for number in numbers])
@@ -43,9 +45,13 @@ class PlaybookTest(unittest.TestCase):
         write(holder / 'ca.pem', '-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n')
         return {'authorities': {'ca.pem': fingerprints(holder / 'ca.pem')}}
 
-    def render(self, inventory):
+    def render(self, inventory, archive='not-downloaded'):
         with mock.patch.object(plan.Renderer, '_generated', return_value=''):
-            return plan.Renderer(inventory, inventory.machines[0], self.desk, {'mqcontroller': '/m', 'rocketmq': '/r'})
+            return plan.Renderer(inventory, inventory.machines[0], self.desk, {'mqcontroller': '/m', 'rocketmq': '/r'},
+                                 plan.recommended_settings(inventory, archive))
+
+    def broker_keys(self, inventory, *archive):
+        return parse_settings(self.render(inventory, *archive).contents['/etc/mqcontroller/broker.conf'])
 
     def assert_reports(self, text, problems):
         self.assertIn(text, '\n'.join(problems))
@@ -129,7 +135,7 @@ class PlaybookTest(unittest.TestCase):
         self.assertEqual(['h1:10921', 'h2:10921'], [broker.endpoint for broker in inventory.replicas('b')])
         rendered = self.render(inventory)
         self.assertEqual(len(rendered.contents), len(rendered.files))
-        self.assertIn('minInSyncReplicas=1', rendered.contents['/etc/mqcontroller/broker2.conf'].replace(' ', ''))
+        self.assertIn('listenPort=10921', rendered.contents['/etc/mqcontroller/broker2.conf'])
         self.assertIn('=-/etc/mqcontroller/broker2.env', rendered.contents['/etc/systemd/system/mqbroker2.service'])
         self.assertEqual(self.render(self.inventory([1, 2])).digests['broker'], rendered.digests['broker'])
 
@@ -174,7 +180,7 @@ class PlaybookTest(unittest.TestCase):
         for settings, expected in (({}, 'enforcing'), ({'replicationTls': 'permissive'}, 'permissive')):
             inventory = self.inventory(broker_settings=settings)
             with mock.patch.object(plan.Renderer, '_generated', return_value='replicationTls=enforcing\n'):
-                renderer = plan.Renderer(inventory, inventory.machines[0], self.desk, {'mqcontroller': '/m', 'rocketmq': '/r'})
+                renderer = plan.Renderer(inventory, inventory.machines[0], self.desk, {'mqcontroller': '/m', 'rocketmq': '/r'}, {})
             lines = [line for line in renderer.contents[inventory.brokers[0].conf].splitlines() if 'replicationTls' in line]
             self.assertEqual(([f'replicationTls={expected}'], []), (lines, renderer.warnings))
 
@@ -205,11 +211,34 @@ class PlaybookTest(unittest.TestCase):
     def test_the_order_of_hosts_changes_nothing(self):
         self.assertEqual(self.render(self.inventory()).contents, self.render(self.inventory([3, 1, 2])).contents)
 
-    def test_only_the_inventory_turns_unconfirmed_sends_into_errors(self):
-        for wanted in (False, True):
-            conf = self.render(self.inventory(fail_unconfirmed_sends=wanted)).contents['/etc/mqcontroller/broker.conf']
-            self.assertEqual(wanted, 'failUnconfirmedSends=true' in conf)
-            self.assertNotIn('producerTimeoutMillis', conf)
+    def test_brokers_inherit_the_defaults_of_the_agent(self):
+        for numbers in ([1, 2], [1, 2, 3]):
+            keys = self.broker_keys(self.inventory(numbers))
+            self.assertEqual({'killFrozenBroker'}, {key for key in keys if not re.search('Name$|Addr$|IP.$|Dir$|Port$|Mode$', key)})
+
+    def test_an_inventory_still_chooses_whether_unconfirmed_sends_fail(self):
+        for wanted, value in ((False, 'false'), (True, 'true')):
+            self.assertEqual(value, self.broker_keys(self.inventory(fail_unconfirmed_sends=wanted))['failUnconfirmedSends'])
+
+    def test_an_older_release_gets_its_own_recommended_settings(self):
+        write(self.desk / 'old/conf/broker-safe.conf', 'allAckInSyncStateSet = true\nminInSyncReplicas = 2\n')
+        for kind in ('gztar', 'zip'):
+            archive = shutil.make_archive(self.desk / 'release', kind, self.desk, 'old')
+            for numbers, minimum in (([1, 2], '1'), ([1, 2, 3], '2')):
+                keys = self.broker_keys(self.inventory(numbers), archive)
+                self.assertEqual(('true', minimum), (keys['allAckInSyncStateSet'], keys['minInSyncReplicas']))
+        self.assertRaises(Failure, self.render, self.inventory(), self.desk / 'old/conf/broker-safe.conf')
+
+    def test_an_older_release_never_finds_a_file_without_its_durability_keys(self):
+        broker = self.inventory().brokers[0]
+        files = [{'kind': 'broker', 'path': path, 'mode': 0, 'owner': '', 'group': ''} for path in (broker.conf, broker.override)]
+        for conf, comes_last in (('brokerName=a', True), ('allAckInSyncStateSet=true', False)):
+            steps = []
+            with mock.patch.multiple(installer, os=mock.DEFAULT, shutil=mock.DEFAULT, remove=mock.DEFAULT, differs=lambda file: True,
+                                     write=lambda path, *_: steps.append(path), run=lambda *command: steps.append(command[1]),
+                                     attempt=lambda *command: SimpleNamespace(returncode=0)):
+                installer.Installer(broker.machine, {'files': files}, {broker.conf: conf, broker.override: ''})._launch(broker)
+            self.assertEqual(comes_last, steps.index(broker.conf) > steps.index('daemon-reload'))
 
     def test_only_unlisted_operators_are_revoked(self):
         self.assertEqual('admin operator s\n#!revoked bob\ncarol reader u\n',

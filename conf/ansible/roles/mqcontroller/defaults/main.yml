@@ -17,12 +17,10 @@ mqcontroller_operators: [admin]
 # A run renews the certificates that expire within 30 days.
 mqcontroller_certificate_days: 825
 
-# The sample inventory turns both on. Brokers and name servers then reject clients without TLS, and a send that the slaves or the
-# disk have not confirmed is an error (failUnconfirmedSends).
+# The sample inventory turns it on. Brokers and name servers then reject clients without TLS.
 mqcontroller_require_tls: false
-mqcontroller_fail_unconfirmed_sends: false
 
-# Keys that are added to the configuration files. A broker's replace those of conf/broker-safe.conf.
+# Keys that are added to the configuration files. A broker's replace those of conf/broker-safe.conf in mqcontroller_archive.
 mqcontroller_controller_settings: {}
 mqcontroller_namesrv_settings: {}
 mqcontroller_broker_settings: {}

@@ -12,7 +12,7 @@ mqcontroller_variables:
   replaces_broker: "{{ mqcontroller_replaces_broker | default('') }}"
   inventory: "{{ inventory_file }}"
   inventory_sources: "{{ ansible_inventory_sources }}"
-  # The release that holds this role provides mqctl, the units and the recommended settings, whichever release the machines run.
+  # The release that holds this role provides mqctl and the units, whichever release the machines run.
   home: "{{ (role_path ~ '/../../../..') | realpath }}"
   archive: "{{ mqcontroller_archive }}"
   archive_checksum: "{{ mqcontroller_archive_checksum }}"
@@ -24,7 +24,8 @@ mqcontroller_variables:
   operators: "{{ mqcontroller_operators }}"
   certificate_days: "{{ mqcontroller_certificate_days }}"
   require_tls: "{{ mqcontroller_require_tls | bool }}"
-  fail_unconfirmed_sends: "{{ mqcontroller_fail_unconfirmed_sends | bool }}"
+  # An inventory may still set this variable instead of the broker's key failUnconfirmedSends.
+  fail_unconfirmed_sends: "{{ mqcontroller_fail_unconfirmed_sends | bool if mqcontroller_fail_unconfirmed_sends is defined else '' }}"
   controller_settings: "{{ mqcontroller_controller_settings }}"
   namesrv_settings: "{{ mqcontroller_namesrv_settings }}"
   broker_settings: "{{ mqcontroller_broker_settings }}"

@@ -179,12 +179,15 @@ class Installer:
         if restores:
             attempt('systemctl', 'stop', service.unit)
             set_aside(service.settings['controllerStorePath'])
-        self._write(lambda file: file['kind'] == service.name)
+        # A restart in between must not give an agent up to 0.7.0 a file that relies on the defaults of a later one.
+        late = service.conf if service.kind == 'broker' and 'allAckInSyncStateSet' not in parse_settings(self.contents[service.conf]) else ''
+        self._write(lambda file: file['kind'] == service.name and file['path'] != late)
         if restores:
             self._run('mqctl', 'snapshot', 'restore', SNAPSHOT, '-c', service.conf)
             remove(SNAPSHOT)
         # An interrupted run may have written the unit without loading it.
         run('systemctl', 'daemon-reload')
+        self._write(lambda file: file['path'] == late)
         attempt('systemctl', 'reset-failed', service.unit)
         if attempt('systemctl', 'restart', service.unit).returncode:
             raise failed_start(service)

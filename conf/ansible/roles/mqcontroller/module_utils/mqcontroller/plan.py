@@ -11,12 +11,13 @@ import tempfile
 from pathlib import Path
 from shlex import quote
 
-from .inventory import ETC, HEADER, KERNEL_SETTINGS, RELEASES, REPLICATION_TLS, TOKEN, UNITS
+from .inventory import ETC, HEADER, KERNEL_SETTINGS, RELEASES, REPLICATION_TLS, TOKEN, UNITS, Inventory
 from .process import STARTED_WITH
-from .system import Failure, digest, encode, format_settings, format_value, parse_settings, read, run, unpack, write
+from .system import Failure, digest, encode, format_settings, format_value, parse_settings, read, read_packed, run, unpack, write
 
 # A running broker follows the controllers' membership, so this line needs no restart.
 FOLLOWED_LINE = '^controllerAddr='
+RECOMMENDED = 'conf/broker-safe.conf'
 
 
 def plan(inventory, state, preview):
@@ -26,13 +27,14 @@ def plan(inventory, state, preview):
     archives = {name: archive['path'] for name, archive in state.archives().items()}
     # A service runs from the directories of its releases, so that a new release changes nothing under a running process.
     releases = {name: f'{RELEASES}/{name}-{archive_id(path)}' for name, path in archives.items()}
+    recommended = recommended_settings(inventory, archives['mqcontroller'])
     with tempfile.TemporaryDirectory(dir=state.work if state.work.is_dir() else None) as scratch:
         # A preview works on a copy, and a new directory appears only when it is complete.
         secured = Path(scratch, 'secured') if preview or not state.secured.exists() else state.secured
         if preview and state.secured.exists():
             shutil.copytree(state.secured, secured)
         changed = generate_secrets(inventory, Path(scratch), secured)
-        renderers = [Renderer(inventory, machine, secured, releases) for machine in inventory.machines]
+        renderers = [Renderer(inventory, machine, secured, releases, recommended) for machine in inventory.machines]
         if not preview and secured != state.secured:
             shutil.move(secured, state.secured)
     machines = {}
@@ -61,6 +63,12 @@ def plan(inventory, state, preview):
 
 def archive_id(path):
     return hashlib.sha256(Path(path).read_bytes()).hexdigest()[:12] if os.path.exists(path) else 'not-downloaded'
+
+
+def recommended_settings(inventory: Inventory, archive: str) -> dict:
+    """They come from the release that the machines run, because an older agent needs keys that are a newer one's defaults."""
+    # A preview downloads nothing.
+    return parse_settings(read_packed(archive, RECOMMENDED) if os.path.exists(archive) else read(inventory.home / RECOMMENDED))
 
 
 def generate_secrets(inventory, scratch, secured):
@@ -97,11 +105,12 @@ def environment_line(name, value):
 class Renderer:
     """Renders the files of one machine, and the digest with which each of its services must be running."""
 
-    def __init__(self, inventory, machine, secured, releases):
+    def __init__(self, inventory, machine, secured, releases, recommended):
         self.inventory = inventory
         self.machine = machine
         self.secured = secured
         self.releases = releases
+        self.recommended = recommended
         self.java_home = machine.found['java_home'] or ''
         self.files, self.contents, self.digests, self.warnings = [], {}, {}, []
         java = f'export JAVA_HOME={quote(self.java_home)}\n' if self.java_home else ''
@@ -173,13 +182,13 @@ class Renderer:
         return format_settings(service.settings)
 
     def _broker_conf(self, service):
-        settings = {**parse_settings(read(self.inventory.home / 'conf/broker-safe.conf')), 'namesrvAddr': self.inventory.namesrv_addr}
-        # It changes what producers see, so an older inventory does not inherit it.
-        if not self.machine.fail_unconfirmed_sends:
-            settings.pop('failUnconfirmedSends', None)
+        settings = {**self.recommended, 'namesrvAddr': self.inventory.namesrv_addr}
+        if self.machine.fail_unconfirmed_sends != '':
+            settings['failUnconfirmedSends'] = self.machine.fail_unconfirmed_sends
         # It must match the producers' own timeout, which only the inventory can state.
         settings.pop('producerTimeoutMillis', None)
-        if len(self.inventory.replicas(service.group)) < 3:
+        # Releases up to 0.7.0 state the minimum of three replicas.
+        if 'minInSyncReplicas' in settings and len(self.inventory.replicas(service.group)) < 3:
             settings['minInSyncReplicas'] = 1
         settings.update(service.settings)
         generated = self._generated(service, 'broker.conf')

@@ -90,6 +90,18 @@ def fingerprints(path):
     return [digest(''.join(body.split())) for body in re.findall('BEGIN CERTIFICATE-----([^-]+)', read(path))]
 
 
+def read_packed(archive: str, name: str) -> str:
+    """Reads a file below the one directory of an archive."""
+    try:
+        if tarfile.is_tarfile(archive):
+            with tarfile.open(archive) as tar:
+                return tar.extractfile(next(entry for entry in tar if entry.name.endswith(f'/{name}'))).read().decode()
+        with zipfile.ZipFile(archive) as zipped:
+            return zipped.read(next(entry for entry in zipped.namelist() if entry.endswith(f'/{name}'))).decode()
+    except (tarfile.TarError, zipfile.BadZipFile, EOFError, StopIteration) as error:
+        raise Failure(f'{archive} is not a tar or zip archive of a release with {name}. Replace it.') from error
+
+
 def unpack(archive, target):
     """Unpacks the one directory of an archive, readable for all users. The target appears only when it is complete."""
     draft = Path(f'{target}.new')

@@ -86,7 +86,7 @@ public final class Installation {
         Command check = steps.next("--check");
         site.run(
                 WORKSTATION,
-                "sed -i.correct 's/= safe$/&./' broker.conf; ! " + check.text(),
+                "sed -i.correct '$a masterLeaseMode = safe.' broker.conf; ! " + check.text(),
                 "masterLeaseMode must be");
         site.run(WORKSTATION, "mv broker.conf.correct broker.conf");
         check.run();

@@ -37,8 +37,10 @@ final class Migration {
                 replicas.set(machine, "flushDiskType=sync_flush", "allAckInSyncStateSet=true # all-ack");
                 check.shows("(?=[\\s\\S]*flushDiskType.*" + MISREAD + ")(?=[\\s\\S]*" + MISREAD
                         + ".*allAckInSyncStateSet)");
-                replicas.set(machine, "flushDiskType=SYNC_FLUSH", "allAckInSyncStateSet=true");
+                replicas.remove(machine, "flushDiskType");
+                replicas.remove(machine, "allAckInSyncStateSet");
             }
+            site.run(machine, check.text() + " | grep -E '^\\w+ = ' > lines; cat lines >> " + Replicas.CONF);
             check.shows("(?s)\\A(?!.*" + MISREAD + ")");
             replicas.set(machine, "minInSyncReplicas=1");
             steps.next("drain").run();
@@ -56,7 +58,7 @@ final class Migration {
     void addAgent() {
         for (String machine : replicas.masterLast()) {
             Procedure steps = manual.open("migration.md#add-the-agent");
-            replicas.set(machine, "minInSyncReplicas=2");
+            replicas.remove(machine, "minInSyncReplicas");
             steps.next("--check").on(machine).run();
             steps.next("stop").on(machine).run();
             startWithAgent(machine);

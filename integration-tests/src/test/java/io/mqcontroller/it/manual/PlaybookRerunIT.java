@@ -37,7 +37,7 @@ class PlaybookRerunIT {
         playbook.setBrokerKey("maxMessageSize", "2048");
         playbook.install(Checkout.root());
         new Installation(manual).sendAndConsume();
-        assertBrokersRun("failUnconfirmedSends", "true");
+        assertBrokersRun("flushDiskType", "SYNC_FLUSH");
 
         rejectErrors();
         preview();
@@ -113,7 +113,8 @@ class PlaybookRerunIT {
         playbook.replaceThirdMachine(SPARE);
 
         site.await(WORKSTATION, "mqctl group list", "3/3 +ok");
-        assertBrokersRun("minInSyncReplicas", "2");
+        site.await(WORKSTATION, "mqctl group describe " + Site.GROUP, "replicas \\d+,\\d+,\\d+: .*minInSyncReplicas=2");
+        site.run(WORKSTATION, "! " + DRAINED);
     }
 
     private void restore() {

@@ -51,6 +51,6 @@ final class Replicas {
     }
 
     void remove(String machine, String key) {
-        site.run(machine, "sed -i '/^" + key + "=/d' " + CONF);
+        site.run(machine, "sed -i '/^" + key + " *=/d' " + CONF);
     }
 }

@@ -1,9 +1,6 @@
-# The recommended settings of docs/guarantees.md, for nodes in three zones. Give this file before your own.
-# Set broker.configuration.failUnconfirmedSends there too. It changes what producers see, so an upgrade does not turn it on.
+# Three replicas, for nodes in three zones. Give this file before your own.
 broker:
   replicas: 3
-  configuration:
-    minInSyncReplicas: 2
   zoneSpread: required
   zoneFromNode: true
 

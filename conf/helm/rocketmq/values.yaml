@@ -21,19 +21,11 @@ groups:
 
 broker:
   replicas: 2
-  # Keys for broker.conf. The chart sets the names, addresses, ports and paths.
+  # Keys for broker.conf. The chart sets the names, addresses, ports and paths. The agent's defaults lose no acknowledged message.
   configuration:
-    allAckInSyncStateSet: true
-    flushDiskType: SYNC_FLUSH
-    cleanFileForciblyEnable: false
     # Sends wait this long for a slave whose node is lost.
     haMaxTimeSlaveNotCatchup: 4000
     killFrozenBroker: true
-    # These features keep state where it is not replicated.
-    timerRocksDBEnable: false
-    transRocksDBEnable: false
-    popConsumerKVServiceEnable: false
-    rocksdbCQDoubleWriteEnable: false
     # A restarted name server has no routes for this long. RocketMQ allows no less.
     registerNameServerPeriod: 10000
   # The Service that leads to the master.

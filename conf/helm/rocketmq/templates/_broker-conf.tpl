@@ -46,6 +46,24 @@ such as Argo CD's, cannot tell the two apart, and gets the mode that suits both.
 {{- $mode }}
 {{- end }}
 
+{{/*
+The agent's defaults that images up to 0.7.0 lack, as YAML, where such an image may read the file. An installed group keeps those that
+its file has, because a container that restarts during an upgrade reads the new file with the old image.
+*/}}
+{{- define "rocketmq.keysForOldImages" -}}
+{{- $installed := dig "data" "broker.conf" "" (lookup "v1" "ConfigMap" .root.Release.Namespace .name) | splitList "\n" }}
+{{- $defaults := dict "allAckInSyncStateSet" true "flushDiskType" "SYNC_FLUSH" "cleanFileForciblyEnable" false "failUnconfirmedSends" true }}
+{{- if ge (int .values.replicas) 3 }}
+{{- $_ := set $defaults "minInSyncReplicas" 2 }}
+{{- end }}
+{{- $isOld := regexMatch `^0\.[0-7]\.` (toString .root.Values.image.tag) }}
+{{- range $key, $value := $defaults }}
+{{- if or $isOld (has (printf "%s = %v" $key $value) $installed) }}
+{{ $key }}: {{ $value }}
+{{- end }}
+{{- end }}
+{{- end }}
+
 {{- define "rocketmq.brokerConf" -}}
 {{- $keys := include "rocketmq.brokerKeys" . | fromYaml }}
 {{- $fromEnvironment := list "brokerIP1" "brokerIP2" "innerClientAuthenticationCredentials" "initAuthenticationUser" }}
@@ -53,6 +71,7 @@ such as Argo CD's, cannot tell the two apart, and gets the mode that suits both.
 {{- $fromEnvironment = append $fromEnvironment "brokerZone" }}
 {{- end }}
 {{- $reserved := concat (keys $keys) $fromEnvironment | join " " | lower | splitList " " }}
+{{- $keys = merge $keys (include "rocketmq.keysForOldImages" . | fromYaml) }}
 {{- range $key, $value := .values.configuration }}
 {{- if has (lower $key) $reserved }}
 {{- fail (printf "groups.%s: the chart manages the key %s; remove it from configuration" $.group $key) }}

@@ -171,7 +171,7 @@ class SecuredOnKubernetes extends ClusterScenarios {
     @Test
     @Order(17)
     void theGroupCommandsWorkInAControllersPod() {
-        shell.run(UPGRADE + "--set groups.broker-b.replicas=1,groups.broker-b.configuration.minInSyncReplicas=1");
+        shell.run(UPGRADE + "--set groups.broker-b.replicas=1");
         // The application outside cannot reach this group, so it gets no topics.
         assertContains("would add", release.mqctl("group add broker-b --dry-run"));
         assertContains("drained", release.mqctl("group retire broker-b --yes --wait --settle 1s"));

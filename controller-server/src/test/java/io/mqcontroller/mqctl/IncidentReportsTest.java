@@ -80,7 +80,7 @@ class IncidentReportsTest {
                 "group describe broker-a",
                 "replica 1: allAckInSyncStateSet=true",
                 "replica 1: misspelt",
-                "survives a power cut: no; set flushDiskType = SYNC_FLUSH",
+                "survives a power cut: no; set flushDiskType = SYNC_FLUSH (in broker.conf, then mqctl roll)",
                 "down, agent");
         ctl.expect(
                 0,

@@ -143,6 +143,22 @@ class UpgradeCommandTest {
     }
 
     @Test
+    void aSyncMasterLosesItsGuaranteeOnlyWithoutTheAgentOrByChoice() throws IOException {
+        String old = conf("a.conf", log.writeTo(folder.resolve("store")), "brokerRole=SYNC_MASTER");
+        String onlyWithoutAgent = "under RocketMQ's own launcher, SYNC_MASTER has no effect";
+
+        check(old);
+        assertSays(onlyWithoutAgent);
+        ctl.run("upgrade", "check", old);
+        assertSays(onlyWithoutAgent);
+
+        Files.writeString(ready, Files.readString(ready) + "allAckInSyncStateSet=false\n");
+        check(old);
+        assertSays("SYNC_MASTER has no effect");
+        assertFalse(ctl.output().contains(onlyWithoutAgent), ctl.output());
+    }
+
+    @Test
     void whatTheNewConfigurationLacksIsTold() throws IOException {
         Path store = log.writeTo(folder.resolve("store"));
         ready = Files.writeString(

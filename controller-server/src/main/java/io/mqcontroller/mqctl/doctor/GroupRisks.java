@@ -95,10 +95,10 @@ final class GroupRisks {
         List<Survival> verdicts = group.getSurvivesList();
         String found =
                 verdicts.stream().map(DurabilityReports::verdict).collect(Collectors.joining(", ", "survives ", ""));
-        String settings = verdicts.stream()
+        List<String> settings = verdicts.stream()
                 .flatMap(verdict -> verdict.getSettingsList().stream())
                 .distinct()
-                .collect(Collectors.joining(", "));
+                .toList();
         if (verdicts.isEmpty()) {
             add(group, Finding.warn("durability", "unknown", "upgrade the controllers"));
         } else if (verdicts.stream().allMatch(DurabilityReports::survives)) {
@@ -113,7 +113,7 @@ final class GroupRisks {
                     Finding.warn(
                             "durability",
                             found,
-                            (settings.isEmpty() ? "" : "set " + settings + "; ")
+                            (settings.isEmpty() ? "" : DurabilityReports.advice(settings) + "; ")
                                     + "mqctl group describe gives the reasons"));
         }
         if (group.getReplicasList().stream()

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Renders the durability settings of a group, and the leader's verdicts on which failures its messages survive. */
 public final class DurabilityReports {
@@ -33,11 +34,18 @@ public final class DurabilityReports {
             report.line(
                     "survives " + verdict(survival)
                             + (survival.getText().isEmpty() ? "" : " (" + survival.getText() + ")")
-                            + (survival.getSettingsCount() == 0
-                                    ? ""
-                                    : "; set " + String.join(", ", survival.getSettingsList())),
+                            + (survival.getSettingsCount() == 0 ? "" : "; " + advice(survival.getSettingsList())),
                     survives(survival) ? Tone.GOOD : Tone.WARNING);
         }
+    }
+
+    /** @param settings each as {@code key = value} */
+    public static String advice(List<String> settings) {
+        return settings.stream()
+                // A running broker cannot change how it flushes.
+                .map(setting ->
+                        setting.startsWith("flushDiskType ") ? setting + " (in broker.conf, then mqctl roll)" : setting)
+                .collect(Collectors.joining(", ", "set ", ""));
     }
 
     public static boolean survives(Survival survival) {

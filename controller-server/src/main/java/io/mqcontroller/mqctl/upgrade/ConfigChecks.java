@@ -1,6 +1,7 @@
 package io.mqcontroller.mqctl.upgrade;
 
 import io.mqcontroller.proto.config.BrokerConf;
+import io.mqcontroller.proto.config.BrokerDefaults;
 import io.mqcontroller.proto.config.ClientSettings;
 import io.mqcontroller.proto.config.StoreFiles;
 import java.util.ArrayList;
@@ -40,21 +41,28 @@ final class ConfigChecks {
         }
         for (Finding finding : ofNew(file.name(), file.withoutAgent(), brokers, false)) {
             if (finding.state() != Finding.State.OK && !withAgent.contains(finding)) {
-                findings.add(Finding.toDo(
-                        file.name(),
-                        "under RocketMQ's own launcher, " + finding.text(),
-                        "start the broker with bin/mqbroker, or " + finding.remedy()
-                                + " (RocketMQ takes quotes, trailing comments and letter case literally)"));
+                findings.add(withoutAgent(
+                        finding,
+                        differing.isEmpty()
+                                ? ""
+                                : " (RocketMQ takes quotes, trailing comments and letter case literally)"));
             }
         }
         return findings;
+    }
+
+    private static Finding withoutAgent(Finding finding, String hint) {
+        return Finding.toDo(
+                finding.about(),
+                "under RocketMQ's own launcher, " + finding.text(),
+                "start the broker with bin/mqbroker, or " + finding.remedy() + hint);
     }
 
     private static List<Finding> ofNew(String about, Properties config, List<BrokerFacts> brokers, boolean withAgent) {
         ConfigChecks checks = new ConfigChecks(about, config);
         checks.switchedOn();
         checks.waysOfWriting(
-                config,
+                withAgent ? BrokerDefaults.applyTo(config) : config,
                 checks.value("brokerRole").equals("SYNC_MASTER")
                         || brokers.stream()
                                 .anyMatch(broker -> broker.value("brokerRole").equals("SYNC_MASTER")));
@@ -68,6 +76,8 @@ final class ConfigChecks {
     static List<Finding> ofOld(BrokerFacts broker) {
         ConfigChecks checks = new ConfigChecks(broker.name(), broker.config());
         checks.waysOfWriting(broker.config(), broker.value("brokerRole").equals("SYNC_MASTER"));
+        // The agent uses all-ack unless the new file chooses otherwise.
+        checks.findings.replaceAll(finding -> withoutAgent(finding, ""));
         checks.withoutMeaning();
         if (!broker.fileSizes().isEmpty()
                 && !broker.fileSizes().equals(sizes(StoreFiles.DEFAULT_COMMIT_LOG_FILE_BYTES))) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.mqcontroller.mqctl.MqctlRun;
+import io.mqcontroller.proto.config.BrokerConf;
 import io.mqcontroller.proto.config.ConfigFile;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -14,6 +15,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +33,18 @@ class SecurityFilesTest {
 
         String written = Files.readString(out("group-DefaultCluster-a/broker.conf"));
         assertTrue(written.contains("# The group.\nbrokerName=a\n\n# Differs.\n# for clients\nbrokerIP1=h\n"), written);
+    }
+
+    @Test
+    void aFileThatRocketMqHasRewrittenKeepsItsMeaning() throws IOException {
+        String generated =
+                IntStream.range(0, 400).mapToObj(i -> "key" + i + "=0\n").collect(Collectors.joining());
+        write("init", generated + "brokerName=a\nallAckInSyncStateSet=false\nflushDiskType = ASYNC_FLUSH\n");
+
+        Properties read = BrokerConf.read(out("group-DefaultCluster-a/broker.conf"), Set.of())
+                .properties();
+        assertEquals("ASYNC_FLUSH", read.getProperty("flushDiskType"));
+        assertFalse(read.containsKey("allAckInSyncStateSet"));
     }
 
     @Test

@@ -97,7 +97,9 @@ class GroupRisksTest {
                         "flapping"),
                 findings.stream().map(Finding::what).toList());
         assertTrue(findings.get(1).found().endsWith("and 2 more: survives a power cut: no"), findings::toString);
-        assertTrue(findings.get(1).remedy().startsWith("set flushDiskType = SYNC_FLUSH"), findings::toString);
+        assertTrue(
+                findings.get(1).remedy().startsWith("set flushDiskType = SYNC_FLUSH (in broker.conf, then mqctl roll)"),
+                findings::toString);
         assertEquals(0, Finding.exitCode(findings));
         assertEquals(1, Finding.exitCode(findings.stream().map(Finding::strict).toList()));
     }

@@ -20,7 +20,7 @@ import java.util.List;
  * is killed, and, where the brokers have the agent, while the next one is frozen. Shows who was master, when it was noticed,
  * who was elected, when messages were taken again, and that none is lost. Exit code 0 if all went well.
  *
- * <p>There are two unmodified brokers, or three with the agent and the recommended settings.
+ * <p>There are two unmodified brokers, or three with the agent and default settings.
  */
 public final class QuickStart {
     private static final String TOPIC = "quickstart";
@@ -48,9 +48,7 @@ public final class QuickStart {
     private boolean run() throws InterruptedException {
         timeline.say(
                 "starting 3 controllers, a name server and %d Apache RocketMQ %s brokers %s",
-                agents ? 3 : 2,
-                Checkout.NEWEST_RELEASE,
-                agents ? "with the agent (conf/broker-safe.conf)" : "(all-ack)");
+                agents ? 3 : 2, Checkout.NEWEST_RELEASE, agents ? "with the agent and default settings" : "(all-ack)");
         try (TestCluster cluster = settings().start()) {
             showGroup(cluster, cluster.awaitAllInSync());
             boolean allWell = failOverUnderLoad(cluster);
@@ -70,7 +68,7 @@ public final class QuickStart {
     private TestCluster.Builder settings() {
         TestCluster.Builder builder = TestCluster.of("quickstart").emptyStores().kind(ControllerKind.OURS);
         return agents
-                ? builder.recommended()
+                ? builder.defaults()
                 : builder.brokerKey("allAckInSyncStateSet", "true").brokerKey("haMaxTimeSlaveNotCatchup", "4000");
     }
 
@@ -123,6 +121,10 @@ public final class QuickStart {
         if (!agents) {
             timeline.line(
                     "        the clients wait for their next route refresh, up to 30 s; --agent avoids this wait");
+        } else if (fault == Fault.FROZEN) {
+            timeline.line(
+                    "        a hung process keeps its connections, so the clients wait for their next route refresh, up to 30 s;");
+            timeline.line("        under a supervisor, killFrozenBroker of conf/broker-safe.conf avoids this wait");
         }
         failover.awaitWritable(() -> sends(producer), 90);
         timeline.after(failover.writableMs(), "the first message sent after the fault is acknowledged");
@@ -137,12 +139,13 @@ public final class QuickStart {
         timeline.after(
                 consumer.receivedAtMs().get(first) - failover.struckAtMs(),
                 "a push consumer with default timers has received it");
-        failover.oldMaster().process().awaitExit(60);
+        if (fault == Fault.KILLED) {
+            failover.oldMaster().process().awaitExit(60);
+        }
         GroupView healed = failover.heal(120);
         timeline.say(
                 "the old master %s: slave and in the SyncStateSet after %d ms",
-                fault == Fault.FROZEN ? "was killed by its companion, and restarted" : "was restarted",
-                failover.backInSetMs());
+                fault == Fault.FROZEN ? "got SIGCONT" : "was restarted", failover.backInSetMs());
         showGroup(cluster, healed);
     }
 

@@ -33,6 +33,10 @@ public final class Broker implements AutoCloseable {
     /** Small enough for tests to fill several files. */
     public static final int LOG_FILE_BYTES = 16 << 20;
 
+    /** RocketMQ's own defaults, which weaken those of the agent. */
+    public static final Map<String, String> ASYNCHRONOUS =
+            Map.of("allAckInSyncStateSet", "false", "flushDiskType", "ASYNC_FLUSH", "minInSyncReplicas", "1");
+
     /** What a broker logs every second, of no interest here. */
     private static final List<String> NOISE = List.of("PopReviveService", "[WATERMARK]");
 
@@ -71,8 +75,16 @@ public final class Broker implements AutoCloseable {
 
     /** A broker with {@code conf/broker-safe.conf}, in which only addresses, paths, a file size and these keys are changed. */
     public static Broker recommended(String version, Host host, String name, Path folder, Map<String, String> keys) {
-        Map<String, String> shipped = Folders.readProperties(Checkout.root().resolve("conf/broker-safe.conf"));
-        return new Broker(version, host, name, folder, shipped, keys);
+        return new Broker(version, host, name, folder, shipped("broker-safe.conf"), keys);
+    }
+
+    /** The same with {@code conf/broker.conf}, which has only names and addresses. */
+    public static Broker withDefaults(String version, Host host, String name, Path folder, Map<String, String> keys) {
+        return new Broker(version, host, name, folder, shipped("broker.conf"), keys);
+    }
+
+    private static Map<String, String> shipped(String file) {
+        return Folders.readProperties(Checkout.root().resolve("conf").resolve(file));
     }
 
     private Broker(
@@ -139,8 +151,12 @@ public final class Broker implements AutoCloseable {
     }
 
     public void start() {
+        startWith(writeConfiguration());
+    }
+
+    /** Starts with a file as it is, such as one that RocketMQ has rewritten. */
+    public void startWith(Path configuration) {
         prepareStore();
-        Path configuration = writeConfiguration();
         process = ManagedProcess.start(
                 name,
                 folder,

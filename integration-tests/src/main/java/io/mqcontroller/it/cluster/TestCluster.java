@@ -96,6 +96,13 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
+    /** Names the settings on which a broker's own keys build. */
+    private enum Base {
+        QUICK_TESTS,
+        DEFAULTS,
+        RECOMMENDED
+    }
+
     /** What a cluster is made of; everything has a default. */
     public static final class Builder {
         private final String name;
@@ -105,7 +112,7 @@ public final class TestCluster implements AutoCloseable {
         private String version = System.getProperty("it.release", Checkout.NEWEST_RELEASE);
         private int brokers = 2;
         private int agents = 0;
-        private boolean recommended;
+        private Base base = Base.QUICK_TESTS;
         private boolean launcherJvms;
         private Optional<String> brokerJvm = Optional.empty();
         private Placement placement = Placement.LOCAL;
@@ -147,8 +154,28 @@ public final class TestCluster implements AutoCloseable {
 
         /** Three replicas with the agent and {@code conf/broker-safe.conf}, without the keys that make other tests quick. */
         public Builder recommended() {
-            recommended = true;
+            base = Base.RECOMMENDED;
             return brokers(3).agents(3);
+        }
+
+        /** The same with {@code conf/broker.conf}, which has only names and addresses. */
+        public Builder defaults() {
+            base = Base.DEFAULTS;
+            return brokers(3).agents(3);
+        }
+
+        /** The master acknowledges what only its own memory holds. */
+        public Builder asynchronous() {
+            brokerKeys.putAll(Broker.ASYNCHRONOUS);
+            return this;
+        }
+
+        /** Writes the agent's defaults of RocketMQ's keys out, for unmodified brokers and older agents. */
+        public Builder explicitDurability(int minInSyncReplicas) {
+            return brokerKey("allAckInSyncStateSet", "true")
+                    .brokerKey("flushDiskType", "SYNC_FLUSH")
+                    .brokerKey("cleanFileForciblyEnable", "false")
+                    .brokerKey("minInSyncReplicas", Integer.toString(minInSyncReplicas));
         }
 
         /** Runs the servers with the launchers' JVM options, instead of small heaps without the optimizing compiler. */
@@ -283,7 +310,7 @@ public final class TestCluster implements AutoCloseable {
         Map<String, String> keys = new TreeMap<>();
         // How often an unmodified master looks whether a slave has caught up, 5 s by default: tests wait for that again
         // and again.
-        if (!builder.recommended) {
+        if (builder.base == Base.QUICK_TESTS) {
             keys.put("checkSyncStateSetPeriod", "1000");
         }
         keys.putAll(builder.brokerKeys);
@@ -294,9 +321,11 @@ public final class TestCluster implements AutoCloseable {
         // Hosts have these names, too.
         String name = (ownsServers ? "broker" : builder.group) + "-" + (brokers.size() + 1);
         Host host = builder.placement.hostOf(name);
-        Broker broker = builder.recommended
-                ? Broker.recommended(builder.version, host, name, folder, keys)
-                : new Broker(builder.version, host, name, folder, keys);
+        Broker broker = switch (builder.base) {
+            case QUICK_TESTS -> new Broker(builder.version, host, name, folder, keys);
+            case DEFAULTS -> Broker.withDefaults(builder.version, host, name, folder, keys);
+            case RECOMMENDED -> Broker.recommended(builder.version, host, name, folder, keys);
+        };
         if (builder.launcherJvms) {
             broker.useJvmOptions(brokers.size() < builder.agents ? "" : Broker.LAUNCHER_JVM);
         }

@@ -32,7 +32,7 @@ final class Campaign {
      * anew, 20 s.
      */
     private static final long REPEATED_WITHIN_MS = 40_000;
-    /** With the default rule a master's last messages may be lost with it, not older ones. */
+    /** With asynchronous replication a master's last messages may be lost with it, not older ones. */
     private static final long LAST_OF_A_MASTER_MS = 20_000;
 
     private final Plan plan;

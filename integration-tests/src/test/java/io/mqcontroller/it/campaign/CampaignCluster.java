@@ -87,22 +87,42 @@ final class CampaignCluster implements AutoCloseable {
     }
 
     private TestCluster prepare(GroupPlan group) {
-        TestCluster.Builder builder = TestCluster.of(group.name())
-                .brokerKey("timerWheelEnable", "true")
-                .brokerKey("defaultMessageRequestMode", "POP")
-                .group(group.name())
-                .brokers(group.replicas().size())
-                .placement(placement)
-                .brokerKey("allAckInSyncStateSet", Boolean.toString(group.allAck()))
-                .brokerKey("haMaxTimeSlaveNotCatchup", Integer.toString(group.outOfSyncMs()))
-                // Else a full disk expires all but the newest file of the log.
-                .brokerKey("cleanFileForciblyEnable", "false");
+        TestCluster.Builder builder = TestCluster.of(group.name());
+        if (group.defaults()) {
+            builder.defaults();
+        } else {
+            writeKeys(group, builder);
+        }
+        builder.group(group.name()).brokers(group.replicas().size()).placement(placement);
         if (group.wasPair()) {
             // The pair brings its own stores, and any other replica is new.
             builder.emptyStores();
         } else if (oldRelease.isPresent()) {
             builder.stores(AgedStore::forPreviousRelease);
         }
+        closing.ifPresent(files -> files.closeBrokers(builder));
+        TestCluster prepared = builder.beside(servers);
+        for (int i = 0; i < group.replicas().size(); i++) {
+            ReplicaPlan replica = group.replicas().get(i);
+            Broker broker = prepared.brokers().get(i);
+            broker.useRelease(replica.release());
+            broker.use(replica.agent() ? BrokerKind.WITH_AGENT : BrokerKind.UNMODIFIED);
+            oldRelease.ifPresent(broker::use);
+        }
+        return prepared;
+    }
+
+    /** The same keys hold for the agent, an older one and an unmodified broker, whose defaults differ. */
+    private void writeKeys(GroupPlan group, TestCluster.Builder builder) {
+        builder.brokerKey("timerWheelEnable", "true")
+                .brokerKey("defaultMessageRequestMode", "POP")
+                .brokerKey("allAckInSyncStateSet", Boolean.toString(group.allAck()))
+                .brokerKey("flushDiskType", group.syncFlush() ? "SYNC_FLUSH" : "ASYNC_FLUSH")
+                .brokerKey("minInSyncReplicas", "1")
+                .brokerKey("failUnconfirmedSends", "false")
+                .brokerKey("haMaxTimeSlaveNotCatchup", Integer.toString(group.outOfSyncMs()))
+                // Else a full disk expires all but the newest file of the log.
+                .brokerKey("cleanFileForciblyEnable", "false");
         if (!group.losesNothing()) {
             // Its timer stays empty, and RocketMQ would compare 38 MB each second: a third of a broker's CPU.
             builder.brokerKey("timerFlushIntervalMs", "30000");
@@ -111,9 +131,6 @@ final class CampaignCluster implements AutoCloseable {
         }
         if (!group.defaultIntervals()) {
             ShortTimers.TRANSACTIONS.forEach(builder::brokerKey);
-        }
-        if (group.syncFlush()) {
-            builder.brokerKey("flushDiskType", "SYNC_FLUSH");
         }
         if (group.quickHeartbeats()) {
             builder.brokerKey("haSendHeartbeatInterval", "20");
@@ -126,16 +143,6 @@ final class CampaignCluster implements AutoCloseable {
                             "tieredStoreFilePath",
                             servers.folder().resolve("tier-" + group.name()).toString());
         }
-        closing.ifPresent(files -> files.closeBrokers(builder));
-        TestCluster prepared = builder.beside(servers);
-        for (int i = 0; i < group.replicas().size(); i++) {
-            ReplicaPlan replica = group.replicas().get(i);
-            Broker broker = prepared.brokers().get(i);
-            broker.useRelease(replica.release());
-            broker.use(replica.agent() ? BrokerKind.WITH_AGENT : BrokerKind.UNMODIFIED);
-            oldRelease.ifPresent(broker::use);
-        }
-        return prepared;
     }
 
     /** The end of an upgrade: one after the other, brokers first. */

@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
  *     back before anybody has missed it
  * @param syncFlush a master has a message on its disk before it acknowledges it
  * @param defaultIntervals transactions are checked as seldom as RocketMQ does by default
+ * @param defaults the brokers' files have only names and addresses; the other components then describe the agent's defaults
  */
 record GroupPlan(
         String name,
@@ -29,7 +30,8 @@ record GroupPlan(
         boolean slaveFirst,
         boolean quickHeartbeats,
         boolean syncFlush,
-        boolean defaultIntervals) {
+        boolean defaultIntervals,
+        boolean defaults) {
     static final String NEWEST = Checkout.NEWEST_RELEASE;
 
     private static final String OLDER = "5.3.3";
@@ -74,23 +76,25 @@ record GroupPlan(
         // The slave of an old pair can't copy from a master without an agent.
         boolean agentsOnly = drawn.stream().allMatch(ReplicaPlan::agent);
         boolean newest = drawn.stream().allMatch(replica -> replica.release().equals(NEWEST));
+        boolean defaults = random.nextInt(4) > 0 && agentsOnly && !tiered && !quickHeartbeats;
         return new GroupPlan(
                 name,
                 drawn,
-                allAck,
-                outOfSyncMs,
+                defaults || allAck,
+                defaults ? USUAL_OUT_OF_SYNC_MS : outOfSyncMs,
                 tiered && newest,
                 wasPair && agentsOnly,
                 slaveFirst && agentsOnly,
                 quickHeartbeats,
-                syncFlush,
-                defaultIntervals);
+                defaults || syncFlush,
+                defaults || defaultIntervals,
+                defaults);
     }
 
-    /** The same brokers, new, without tiered storage and quick heartbeats. */
+    /** The same brokers, new, without tiered storage and quick heartbeats, and with all keys written out. */
     GroupPlan ordinary() {
         return new GroupPlan(
-                name, replicas, allAck, outOfSyncMs, false, false, false, false, syncFlush, defaultIntervals);
+                name, replicas, allAck, outOfSyncMs, false, false, false, false, syncFlush, defaultIntervals, false);
     }
 
     /** Only then two never acknowledge at the same time. */
@@ -106,12 +110,14 @@ record GroupPlan(
     /** For tables: what the promises depend on. */
     String kind() {
         boolean none = replicas.stream().noneMatch(ReplicaPlan::agent);
-        return (allHaveAgents() ? "agent" : none ? "unmodified" : "mixed") + (allAck ? ", all-ack" : ", default rule");
+        return (allHaveAgents() ? "agent" : none ? "unmodified" : "mixed")
+                + (defaults ? ", defaults" : allAck ? ", all-ack" : ", asynchronous");
     }
 
     @Override
     public String toString() {
-        return name + " (" + (allAck ? "all-ack" : "default rule") + ", out of sync after " + outOfSyncMs + " ms"
+        return name + " (" + (defaults ? "defaults: " : "") + (allAck ? "all-ack" : "asynchronous")
+                + ", out of sync after " + outOfSyncMs + " ms"
                 + (tiered ? ", tiered" : "") + (wasPair ? ", was a plain pair" : "")
                 + (slaveFirst ? " (slave first)" : "") + (quickHeartbeats ? ", quick heartbeats" : "")
                 + (syncFlush ? ", SYNC_FLUSH" : "") + (defaultIntervals ? ", default intervals" : "") + "): "

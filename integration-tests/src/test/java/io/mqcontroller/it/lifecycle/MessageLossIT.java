@@ -47,7 +47,8 @@ class MessageLossIT {
                 .controllers(1)
                 .brokers(2)
                 .agents(2)
-                .brokerKey("allAckInSyncStateSet", "yes")
+                .asynchronous()
+                .brokerKey("cleanFileForciblyEnable", "no")
                 .brokerKey("timerWheelEnable", "true")
                 .brokerKey("timerFlushIntervalMs", "5000")
                 .brokerKey("mappedFileSizeTimerLog", "1048576")
@@ -122,7 +123,7 @@ class MessageLossIT {
         }
         cluster.awaitSameLog(slave, master, WITHIN_SECONDS);
         OperatorCommand.Result doctor = mqctl.run("doctor");
-        assertTrue(doctor.output().contains("allAckInSyncStateSet=yes is ignored"), doctor::toString);
+        assertTrue(doctor.output().contains("cleanFileForciblyEnable=no is ignored"), doctor::toString);
         cluster.await("Prometheus is ready", WITHIN_SECONDS, prometheus::isReady);
     }
 

@@ -39,8 +39,12 @@ final class OperatedGroup implements AutoCloseable {
 
     private Map<String, String> brokerKeys() {
         Map<String, String> keys = new TreeMap<>();
-        keys.put("allAckInSyncStateSet", Boolean.toString(!asynchronous));
-        keys.put("resendTruncatedMessages", Boolean.toString(asynchronous));
+        if (asynchronous) {
+            keys.putAll(Broker.ASYNCHRONOUS);
+            keys.put("resendTruncatedMessages", "true");
+        }
+        // Files also expire under consumers that have not read them.
+        keys.put("fileReservedTime", "72");
         keys.put("autoCreateTopicEnable", "false");
         keys.put("timerWheelEnable", "true");
         keys.put("transactionTimeOut", "1000");

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** Changes the files of a broker store as operators and time do. */
 record StoreFiles(Path root) {
-    /** Longer than the default of {@code fileReservedTime}. */
+    /** Longer than the group's {@code fileReservedTime}. */
     private static final Duration EXPIRED_AGE = Duration.ofDays(4);
 
     void emptyExceptIdentity() throws IOException {

@@ -44,8 +44,7 @@ class GroupCommandsIT {
                 .controllers(1)
                 .group("new")
                 .stores(AgedStore::settled)
-                .brokers(2)
-                .brokerKey("minInSyncReplicas", "1"));
+                .brokers(2));
         old = cluster.prepareUnmanagedGroup(TestCluster.of("old")
                 .group("old")
                 .stores(AgedStore::settled)

@@ -52,7 +52,8 @@ class NeverWorseIT {
 
     private void compare() throws Exception {
         TestCluster with = keep(pair("agent").agents(2).prepare());
-        TestCluster without = keep(pair("unmodified").agents(0).beside(with));
+        TestCluster without =
+                keep(pair("unmodified").agents(0).explicitDurability(1).beside(with));
         List<SmallDisk> logDisks = Stream.of(with, without)
                 .flatMap(group -> group.brokers().stream())
                 .map(broker -> {
@@ -96,7 +97,6 @@ class NeverWorseIT {
                 .group(group)
                 .controllers(1)
                 .brokers(2)
-                .brokerKey("minInSyncReplicas", "1")
                 // An unmodified broker compares its whole wheel at each flush, which would saturate two cores.
                 .brokerKey("timerFlushIntervalMs", "15000");
     }

@@ -46,6 +46,19 @@ class RecommendedSettingsTest {
         }
     }
 
+    @Test
+    void aClusterWithDefaultsGetsOnlyNamesAndAddresses() {
+        try (TestCluster cluster = TestCluster.of("defaults")
+                .defaults()
+                .kind(ControllerKind.OURS_IN_NAME_SERVER)
+                .prepare()) {
+            assertEquals(
+                    Set.of("brokerClusterName", "brokerName", "enableControllerMode"),
+                    settingsIn(cluster.brokers().getFirst().writeConfiguration())
+                            .keySet());
+        }
+    }
+
     private static Map<String, String> settingsIn(Path file) {
         Map<String, String> settings = Folders.readProperties(file);
         settings.keySet().removeAll(ADDRESSES_PATHS_AND_SIZES);

@@ -42,7 +42,6 @@ class ConsumerContinuityIT extends ClusterScenario {
                 .version(VERSION)
                 .controllers(1)
                 .agents(2)
-                .brokerKey("allAckInSyncStateSet", "true")
                 .brokerKey("timerWheelEnable", "true")
                 .brokerKey("transactionTimeOut", "100")
                 .brokerKey("transactionCheckInterval", "500")

@@ -35,10 +35,7 @@ class GrpcClientsIT {
     private static final Pattern MASTER_IN_ROUTE = Pattern.compile("[{,]\"?0\"?:");
 
     private final GrpcCluster grpc = new GrpcCluster(
-            TestCluster.of("grpc")
-                    .controllers(1)
-                    .controllerKey("flappingBackoffMaxSeconds", "0")
-                    .brokerKey("allAckInSyncStateSet", "true"),
+            TestCluster.of("grpc").controllers(1).controllerKey("flappingBackoffMaxSeconds", "0"),
             ROUTE_REFRESH_SECONDS);
     private final TestCluster cluster = grpc.cluster();
     /** Evaluated at the end, so that one run shows all failures. */

@@ -54,7 +54,6 @@ class StaleBrokerIT {
                 .longTimeouts()
                 .controllers(1)
                 .agents(2)
-                .brokerKey("allAckInSyncStateSet", "true")
                 // As in the file of a master from before controllers.
                 .brokerKey("brokerRole", "ASYNC_MASTER")
                 .start();

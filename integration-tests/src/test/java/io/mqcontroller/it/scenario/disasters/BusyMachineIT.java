@@ -31,12 +31,12 @@ class BusyMachineIT {
     @Test
     void noMasterIsReplaced() throws InterruptedException {
         ExecutorService threads = Executors.newCachedThreadPool();
-        try (TestCluster allAck = TestCluster.of("busy")
+        try (TestCluster allAck = TestCluster.of("busy").agents(2).start();
+                TestCluster lease = TestCluster.of("busy")
+                        .group("broker-b")
                         .agents(2)
-                        .brokerKey("allAckInSyncStateSet", "true")
-                        .start();
-                TestCluster lease =
-                        TestCluster.of("busy").group("broker-b").agents(2).beside(allAck)) {
+                        .asynchronous()
+                        .beside(allAck)) {
             lease.heal();
             for (int i = 0; i < BUSY_THREADS; i++) {
                 threads.execute(BusyMachineIT::spin);

@@ -28,8 +28,7 @@ class ClocksAndDelaysIT {
     /** Three seconds of sends: longer than a lease, or an election timeout. */
     private static final int SENDS = 300;
 
-    private final TestCluster.Builder builder =
-            TestCluster.of("clocks").agents(2).brokerKey("allAckInSyncStateSet", "true");
+    private final TestCluster.Builder builder = TestCluster.of("clocks").agents(2);
 
     @Test
     void clocksThatJumpCauseNoElectionAndHinderNone() {

@@ -27,8 +27,7 @@ class AgentBasicsIT extends ClusterScenario {
         super(TestCluster.of("agent-basics")
                 .longTimeouts()
                 .controllerKey("brokerConnectionLossGraceMs", "15000")
-                .agents(2)
-                .brokerKey("allAckInSyncStateSet", "true"));
+                .agents(2));
     }
 
     @Override

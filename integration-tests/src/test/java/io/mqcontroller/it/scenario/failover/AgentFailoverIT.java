@@ -28,7 +28,6 @@ class AgentFailoverIT extends ClusterScenario {
     AgentFailoverIT() {
         super(TestCluster.of("agents")
                 .agents(2)
-                .brokerKey("allAckInSyncStateSet", "true")
                 .brokerKey("relaySendsAtStopMillis", AgentFailover.RELAY_AT_STOP_MS)
                 .brokerKey("haMaxTimeSlaveNotCatchup", "4000"));
     }

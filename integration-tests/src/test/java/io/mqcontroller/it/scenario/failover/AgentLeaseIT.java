@@ -18,6 +18,7 @@ class AgentLeaseIT extends ClusterScenario {
     AgentLeaseIT() {
         super(TestCluster.of("lease")
                 .agents(2)
+                .asynchronous()
                 .brokerKey("relaySendsAtStopMillis", AgentFailover.RELAY_AT_STOP_MS)
                 .brokerKey("haMaxTimeSlaveNotCatchup", "4000"));
     }

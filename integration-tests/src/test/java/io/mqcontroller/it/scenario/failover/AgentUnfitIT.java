@@ -37,7 +37,8 @@ class AgentUnfitIT extends NetworkScenario {
                 .longTimeouts()
                 .controllers(1)
                 .agents(2)
-                .brokerKey("allAckInSyncStateSet", "true")
+                // The last of three replicas must accept writes.
+                .brokerKey("minInSyncReplicas", "1")
                 .brokerKey("haMaxTimeSlaveNotCatchup", "4000")
                 .brokerKey("checkSyncStateSetPeriod", "1000"));
     }

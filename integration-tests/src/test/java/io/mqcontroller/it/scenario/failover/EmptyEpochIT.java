@@ -24,7 +24,6 @@ class EmptyEpochIT extends ClusterScenario {
         super(TestCluster.of("empty-epoch")
                 .emptyStores()
                 .agents(2)
-                .brokerKey("allAckInSyncStateSet", "true")
                 .brokerKey("relaySendsAtStopMillis", AgentFailover.RELAY_AT_STOP_MS)
                 .brokerKey("haMaxTimeSlaveNotCatchup", "4000"));
     }

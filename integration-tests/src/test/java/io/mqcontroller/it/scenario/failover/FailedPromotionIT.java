@@ -28,7 +28,8 @@ class FailedPromotionIT extends ClusterScenario {
                 .longTimeouts()
                 .controllers(1)
                 .brokers(1)
-                .agents(1));
+                .agents(1)
+                .asynchronous());
     }
 
     @Test

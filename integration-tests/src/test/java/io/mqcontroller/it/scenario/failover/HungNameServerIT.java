@@ -17,7 +17,6 @@ class HungNameServerIT {
                 .controllers(1)
                 .agents(2)
                 .longTimeouts()
-                .brokerKey("allAckInSyncStateSet", "true")
                 // RocketMQ then asks the name servers before each registration.
                 .brokerKey("forceRegister", "false")
                 // Outlasts the test, so that any wait for it is a failure.

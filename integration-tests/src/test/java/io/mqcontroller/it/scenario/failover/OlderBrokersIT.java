@@ -29,7 +29,6 @@ class OlderBrokersIT {
                 .version("5.3.3")
                 .controllers(1)
                 .agents(2)
-                .brokerKey("allAckInSyncStateSet", "true")
                 .brokerKey("relaySendsAtStopMillis", AgentFailover.RELAY_AT_STOP_MS)
                 .brokerKey("haMaxTimeSlaveNotCatchup", "4000")
                 .start()) {

@@ -22,7 +22,7 @@ class BrokerFeaturesIT {
         ROCKSDB_TABLES("configManagerVersion=v2"),
         TIMER_WHEEL("timerWheelEnable=true"),
         TRANSIENT_POOL("transientStorePoolEnable=true"),
-        SYNC_FLUSH("flushDiskType=SYNC_FLUSH"),
+        ASYNC_FLUSH("flushDiskType=ASYNC_FLUSH"),
         LIGHT_QUEUES("enableLmq=true enableMultiDispatch=true"),
         ACTING_MASTER("enableSlaveActingMaster=true enableRemoteEscape=true"),
         SLAVE_READS("slaveReadEnable=true");
@@ -42,7 +42,6 @@ class BrokerFeaturesIT {
                 .longTimeouts()
                 .controllers(1)
                 .agents(2)
-                .brokerKey("allAckInSyncStateSet", "true")
                 .brokerKey("relaySendsAtStopMillis", AgentFailover.RELAY_AT_STOP_MS)
                 .brokerKey("haMaxTimeSlaveNotCatchup", "4000")
                 .brokerKey("timerWheelEnable", "true")

@@ -27,8 +27,6 @@ class DeliveryLimitsIT {
                         .controllers(1)
                         .agents(2)
                         .longTimeouts()
-                        .brokerKey("allAckInSyncStateSet", "true")
-                        .brokerKey("cleanFileForciblyEnable", "false")
                         .brokerKey("cleanResourceInterval", "1000")
                         .prepare();
                 Disks disks = new Disks()) {

@@ -29,7 +29,6 @@ class LaterMessagesIT extends NetworkScenario {
         super(ShortTimers.brokers(TestCluster.of("later"))
                 .controllers(1)
                 .agents(2)
-                .brokerKey("allAckInSyncStateSet", "true")
                 .brokerKey("haStragglerMillis", "15000"));
     }
 

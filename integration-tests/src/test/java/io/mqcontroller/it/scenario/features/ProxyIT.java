@@ -23,7 +23,6 @@ class ProxyIT {
                 .version("5.5.1-proxy")
                 .controllers(1)
                 .agents(2)
-                .brokerKey("allAckInSyncStateSet", "true")
                 .brokerKey("timerWheelEnable", "true")
                 .start()) {
             int port = Ports.free();

@@ -23,11 +23,8 @@ class StaticTopicIT {
 
     @Test
     void everyAcknowledgedMessageIsConsumedAcrossAFailover() {
-        try (TestCluster cluster = TestCluster.of("static")
-                .controllers(1)
-                .agents(2)
-                .brokerKey("allAckInSyncStateSet", "true")
-                .start()) {
+        try (TestCluster cluster =
+                TestCluster.of("static").controllers(1).agents(2).start()) {
             String nameServer = cluster.nameServer().address();
             String output = new AdminTool(Checkout.NEWEST_RELEASE, cluster.folder(), nameServer)
                     .run("updateStaticTopic", "-t", TOPIC, "-qn", "8", "-b", TestCluster.GROUP);

@@ -73,6 +73,7 @@ class BrokerMemoryIT {
                         .brokers(1)
                         .agents(1)
                         .brokerKey("mappedFileSizeCommitLog", Integer.toString(FILE_BYTES))
+                        .brokerKey("flushDiskType", "ASYNC_FLUSH")
                         .brokerKey("warmMapedFileEnable", "true")
                         .brokerKey("transientStorePoolEnable", "true")
                         .brokerKey("transientStorePoolSize", Integer.toString(BUFFERS))

@@ -26,14 +26,14 @@ class UnmodifiedUpgradeIT extends PairUpgrade {
         controllers.startAll();
         await("the controller is ready", controllers::isReady);
 
-        Broker shorter = controlled("slave");
+        Broker shorter = withAllAck("slave");
         shorter.start();
         await("it waits for the other one", () -> describe().contains("more for a second replica with data"));
         OperatorCommand.Result foreseen = mqctl("group", "elect", GROUP, "--to", "1", "--dry-run");
         assertTrue(foreseen.output().contains("may hold more"), foreseen.toString());
         assertEquals(0, mqctl("group", "elect", GROUP, "--to", "1").exitCode());
 
-        Broker longer = controlled("master");
+        Broker longer = withAllAck("master");
         longer.start();
         await("it stays out, and that is said", () -> describe().contains("replica 2 is not in sync: it has messages"));
         createTopic("after", shorter, longer);
@@ -52,5 +52,11 @@ class UnmodifiedUpgradeIT extends PairUpgrade {
         group(view -> view.isMaster(2));
         List<Stored> stored = Stored.parse(ClientProcess.read(folder, nameServer.address(), "after"));
         assertEquals(List.of(), NothingAcknowledgedIsLost.lost(sends, stored));
+    }
+
+    private Broker withAllAck(String name) {
+        Broker broker = controlled(name);
+        broker.configure("allAckInSyncStateSet", "true");
+        return broker;
     }
 }

@@ -43,7 +43,7 @@ final class AdministeredGroup {
                         .controllers(1)
                         .agents(withAgent ? 2 : 0)
                         .longTimeouts()
-                        .brokerKey("allAckInSyncStateSet", "true")
+                        .explicitDurability(1)
                         .brokerKey("timerWheelEnable", "true")
                         .brokerKey(
                                 "authenticationMetadataProvider",

@@ -34,6 +34,7 @@ class PrometheusIT extends ClusterScenario {
         super(TestCluster.of("prometheus")
                 .longTimeouts()
                 .agents(2)
+                .asynchronous()
                 .brokerKey("haMaxTimeSlaveNotCatchup", "3000")
                 .controllerKey("consolePasswordFile", CONSOLE_PASSWORD_FILE.toString()));
     }

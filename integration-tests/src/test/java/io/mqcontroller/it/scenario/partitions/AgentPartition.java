@@ -22,9 +22,10 @@ abstract class AgentPartition extends NetworkScenario {
 
     /** @param allInSync the master acknowledges what all of the SyncStateSet have, and not what it alone has */
     AgentPartition(boolean allInSync) {
-        super(TestCluster.of("agent-partition")
+        super((allInSync
+                        ? TestCluster.of("agent-partition")
+                        : TestCluster.of("lease-partition").asynchronous())
                 .agents(2)
-                .brokerKey("allAckInSyncStateSet", Boolean.toString(allInSync))
                 .brokerKey("haMaxTimeSlaveNotCatchup", "4000")
                 .brokerKey("checkSyncStateSetPeriod", "1000"));
         this.allInSync = allInSync;

@@ -29,7 +29,6 @@ class MasterAddressIT extends NetworkScenario {
     MasterAddressIT() {
         super(TestCluster.of("master-address")
                 .agents(2)
-                .brokerKey("allAckInSyncStateSet", "true")
                 .brokerKey("haMaxTimeSlaveNotCatchup", "4000")
                 .brokerKey("listenPort", "10911") // At one address there is one port.
                 .brokerKey("masterAddress", "192.0.2.200"));

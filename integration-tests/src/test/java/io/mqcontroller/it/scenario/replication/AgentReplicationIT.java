@@ -26,7 +26,6 @@ class AgentReplicationIT extends ClusterScenario {
                 .longTimeouts()
                 .controllers(1)
                 .agents(2)
-                .brokerKey("allAckInSyncStateSet", "true")
                 .brokerKey("haMaxTimeSlaveNotCatchup", Long.toString(NOT_CATCH_UP_MS)));
     }
 

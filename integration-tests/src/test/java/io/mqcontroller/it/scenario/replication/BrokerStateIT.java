@@ -41,8 +41,7 @@ class BrokerStateIT {
                 .longTimeouts()
                 .controllers(1)
                 .brokers(1)
-                .agents(1)
-                .brokerKey("minInSyncReplicas", "1");
+                .agents(1);
         FEATURES.forEach(key -> builder.brokerKey(key, "true"));
         try (ReferenceCluster cluster = ReferenceCluster.startSecured(builder)) {
             try (ReferenceApplication application = cluster.startApplication("shop", ShortTimers.CLIENTS)) {

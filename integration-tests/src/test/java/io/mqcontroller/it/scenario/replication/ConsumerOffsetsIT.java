@@ -63,7 +63,6 @@ class ConsumerOffsetsIT extends ClusterScenario {
                 .version(VERSION)
                 .controllers(1)
                 .agents(2)
-                .brokerKey("allAckInSyncStateSet", "true")
                 .brokerKey(
                         "authenticationMetadataProvider",
                         PROVIDERS + "authentication.provider.LocalAuthenticationMetadataProvider")

@@ -40,7 +40,6 @@ class LogComparisonIT extends ClusterScenario {
                 .longTimeouts()
                 .controllers(1)
                 .agents(2)
-                .brokerKey("allAckInSyncStateSet", "true")
                 .brokerKey("mappedFileSizeCommitLog", Integer.toString(FILE_BYTES)));
     }
 

@@ -119,7 +119,6 @@ class BrokerAuthorizationIT {
                 .version("5.3.0")
                 .controllers(1)
                 .agents(2)
-                .brokerKey("allAckInSyncStateSet", "true")
                 .brokerKey("aclEnable", "true")
                 .prepare()) {
             for (String home : List.of("home-broker-1", "home-broker-2")) {

@@ -122,13 +122,7 @@ class SecuredStartIT {
                         "diskReserveMegabytes", "1"));
         Path brokerConf = Folders.writeProperties(
                 folder.resolve("broker.conf"),
-                Map.of(
-                        "brokerName",
-                        "broker-a",
-                        "namesrvAddr",
-                        Host.LOCAL.at(nameServerPort),
-                        "allAckInSyncStateSet",
-                        "true"));
+                Map.of("brokerName", "broker-a", "namesrvAddr", Host.LOCAL.at(nameServerPort)));
         OperatorCommand.Result init = mqctl.throughLauncher()
                 .run(
                         "security",

@@ -50,6 +50,8 @@ class SecuredUpgradeIT {
     @Tag("exclusive")
     void aGroupGetsToEncryptedReplicationAndBack() throws IOException {
         TestCluster.Builder builder = ReferenceCluster.recommended()
+                .explicitDurability(2)
+                .brokerKey("failUnconfirmedSends", "true")
                 .controllers(1)
                 .longTimeouts()
                 .brokerKey("replicationTls", "permissive")

@@ -22,6 +22,8 @@ class BrokerDiskIT {
                         .controllers(1)
                         .brokers(1)
                         .agents(1)
+                        // A sync would notice the full disk by itself.
+                        .brokerKey("flushDiskType", "ASYNC_FLUSH")
                         .prepare();
                 Disks disks = new Disks()) {
             Broker master = cluster.brokers().get(0);

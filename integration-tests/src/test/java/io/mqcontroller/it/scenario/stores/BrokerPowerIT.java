@@ -28,7 +28,8 @@ class BrokerPowerIT {
                 .longTimeouts()
                 .controllers(1)
                 .agents(2)
-                .brokerKey("allAckInSyncStateSet", "true")
+                // The cuts then also take pages of the commit log.
+                .brokerKey("flushDiskType", "ASYNC_FLUSH")
                 .prepare();
         try (cluster;
                 Disks disks = new Disks()) {
@@ -62,8 +63,6 @@ class BrokerPowerIT {
                 .longTimeouts()
                 .controllers(1)
                 .agents(2)
-                .brokerKey("allAckInSyncStateSet", "true")
-                .brokerKey("flushDiskType", "SYNC_FLUSH")
                 .prepare();
         try (cluster;
                 Disks disks = new Disks()) {
@@ -103,6 +102,8 @@ class BrokerPowerIT {
                 .version("5.3.3")
                 .brokers(1)
                 .agents(1)
+                // A sync would notice the failed disk by itself.
+                .brokerKey("flushDiskType", "ASYNC_FLUSH")
                 .prepare();
         try (cluster;
                 Disks disks = new Disks()) {

@@ -52,7 +52,6 @@ class BrokerStartIT {
                 .longTimeouts()
                 .controllers(1)
                 .agents(2)
-                .brokerKey("allAckInSyncStateSet", "true")
                 .start()) {
             Broker slave = cluster.brokers().stream()
                     .filter(broker -> broker != cluster.master())

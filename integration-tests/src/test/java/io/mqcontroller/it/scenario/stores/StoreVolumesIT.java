@@ -25,8 +25,6 @@ class StoreVolumesIT {
                         .longTimeouts()
                         .controllers(1)
                         .agents(2)
-                        .brokerKey("allAckInSyncStateSet", "true")
-                        .brokerKey("flushDiskType", "SYNC_FLUSH")
                         .start();
                 Workload workload = Workload.start(cluster)) {
             workload.awaitMore(200);

@@ -22,7 +22,6 @@ class ReleaseUpgradeIT {
                         .version("5.5.0")
                         .controllers(1)
                         .agents(2)
-                        .brokerKey("allAckInSyncStateSet", "true")
                         .brokerKey("relaySendsAtStopMillis", AgentFailover.RELAY_AT_STOP_MS)
                         .start();
                 Workload workload = Workload.startOrdinary(cluster, ROUTE_POLL_MS)) {

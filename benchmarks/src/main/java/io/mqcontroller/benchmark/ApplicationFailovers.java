@@ -38,8 +38,10 @@ public final class ApplicationFailovers extends FailoverCommand {
 
     @Override
     void measure(StringBuilder table) {
-        TestCluster.Builder builder =
-                configured(ReferenceCluster.recommended().emptyStores().agents(agents ? 3 : 0));
+        TestCluster.Builder builder = configured(ReferenceCluster.recommended()
+                .explicitDurability(2)
+                .emptyStores()
+                .agents(agents ? 3 : 0));
         try (ReferenceCluster cluster =
                         secured ? ReferenceCluster.startSecured(builder) : ReferenceCluster.startUnsecured(builder);
                 ReferenceApplication application = cluster.startApplication("shop", List.of())) {

@@ -41,7 +41,7 @@ public final class GrpcFailovers extends FailoverCommand {
         TestCluster.Builder builder = TestCluster.of("grpc-failovers")
                 .emptyStores()
                 .agents(2)
-                .brokerKey("allAckInSyncStateSet", "true")
+                .explicitDurability(1)
                 .brokerKey("timerWheelEnable", "true");
         table.append("| fault | gRPC client | pause, ms | failed sends |\n| --- | --- | ---: | ---: |\n");
         try (GrpcCluster grpc = new GrpcCluster(configured(builder), routeRefreshSeconds)) {

@@ -41,13 +41,21 @@ final class DledgerGroup implements ReplicaGroup {
         nameServer =
                 new NameServer(Checkout.NEWEST_RELEASE, placement.hostOf("namesrv"), folder, NameServer.LAUNCHER_JVM);
         Map<String, String> keys = new HashMap<>(Map.of(
-                "namesrvAddr", nameServer.address(),
-                "enableControllerMode", "false",
-                "controllerAddr", "",
-                "enableDLegerCommitLog", "true",
-                "dLegerGroup", TestCluster.GROUP,
+                "namesrvAddr",
+                nameServer.address(),
+                "enableControllerMode",
+                "false",
+                "controllerAddr",
+                "",
+                "enableDLegerCommitLog",
+                "true",
+                "dLegerGroup",
+                TestCluster.GROUP,
+                "cleanFileForciblyEnable",
+                "false",
                 // DLedger flushes in the background, whatever this key says.
-                "flushDiskType", "ASYNC_FLUSH"));
+                "flushDiskType",
+                "ASYNC_FLUSH"));
         keys.putAll(configuration);
         for (int i = 1; i <= 3; i++) {
             String name = "broker-" + i;

@@ -306,8 +306,11 @@ public final class FailoverComparison implements Callable<Integer> {
     }
 
     private ReplicaGroup start(Column column, Placement placement) {
-        TestCluster.Builder builder =
-                ReferenceCluster.recommended().emptyStores().launcherJvms().placement(placement);
+        TestCluster.Builder builder = ReferenceCluster.recommended()
+                .explicitDurability(2)
+                .emptyStores()
+                .launcherJvms()
+                .placement(placement);
         Optional.ofNullable(jvmOptions).ifPresent(builder::brokerJvm);
         Map<String, String> keys = new HashMap<>(configuration);
         keys.putIfAbsent("mappedFileSizeCommitLog", Integer.toString(AgedStore.LOG_FILE_BYTES));

@@ -64,6 +64,7 @@ public final class LargeStore implements Callable<Integer> {
         int messages = (int) (gigabytes * 1_000_000_000L / MESSAGE_BYTES);
         try (TestCluster cluster = TestCluster.of("large-store")
                 .recommended()
+                .explicitDurability(2)
                 .brokers(2)
                 .controllers(1)
                 .launcherJvms()

@@ -22,8 +22,7 @@ public final class PollingCost {
                 .emptyStores()
                 .launcherJvms()
                 .controllers(1)
-                .brokers(1)
-                .brokerKey("minInSyncReplicas", "1"))) {
+                .brokers(1))) {
             DriverLauncher driver = new ControllerModeGroup(cluster).driver();
             driver.createTopic(TOPIC, cluster.servers().brokers());
             try (ManagedProcess client = driver.start("poll", TOPIC, List.of("pollers"))) {

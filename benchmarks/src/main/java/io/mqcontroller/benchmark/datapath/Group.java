@@ -41,10 +41,13 @@ final class Group implements AutoCloseable {
         this.options = options;
         String name = side + "-" + stage.name().toLowerCase(Locale.ROOT);
         TestCluster.Builder settings = stage.isRecommended()
-                ? TestCluster.of(name).recommended()
+                ? TestCluster.of(name).recommended().explicitDurability(2)
                 : TestCluster.of(name)
-                        .brokerKey("allAckInSyncStateSet", "true")
+                        .explicitDurability(1)
                         .brokerKey("flushDiskType", stage == Row.Stage.SYNC_FLUSH ? "SYNC_FLUSH" : "ASYNC_FLUSH");
+        if (side == Side.ASYNCHRONOUS) {
+            settings.asynchronous();
+        }
         settings.group(name)
                 .emptyStores()
                 .version(options.release)

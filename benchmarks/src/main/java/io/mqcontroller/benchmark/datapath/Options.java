@@ -43,7 +43,8 @@ final class Options {
             names = "--sides",
             split = ",",
             paramLabel = "SIDE",
-            description = "Of ${COMPLETION-CANDIDATES}; all but plaintext by default. Ratios refer to the first.")
+            description =
+                    "Of ${COMPLETION-CANDIDATES}; all but plaintext and asynchronous by default. Ratios refer to the first.")
     private List<Side> sides = List.of();
 
     @Option(names = "--release", description = "The brokers' release of RocketMQ: ${DEFAULT-VALUE}.")
@@ -79,7 +80,8 @@ final class Options {
     List<Side> sides() {
         return sides.isEmpty()
                 ? Stream.of(Side.values())
-                        .filter(side -> side != Side.PLAINTEXT && (side != Side.BESIDE || beside != null))
+                        .filter(side -> side != Side.PLAINTEXT && side != Side.ASYNCHRONOUS)
+                        .filter(side -> side != Side.BESIDE || beside != null)
                         .toList()
                 : sides.stream().distinct().toList();
     }

@@ -12,6 +12,8 @@ enum Side {
     BESIDE,
     /** This agent with {@code replicationTls=off}. It differs only in a secured group. */
     PLAINTEXT,
+    /** This agent with RocketMQ's defaults in every row: asynchronous replication and {@code ASYNC_FLUSH}. */
+    ASYNCHRONOUS,
     AGENT;
 
     /** Reverses the order in every second round, so that a drift of the machine favours no side. */

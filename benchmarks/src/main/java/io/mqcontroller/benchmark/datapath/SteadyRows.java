@@ -75,7 +75,7 @@ final class SteadyRows {
     private void measure(Row row) throws IOException, InterruptedException {
         Workload workload = row == Row.MANY_QUEUES ? row.workload.withQueues(options.queues) : row.workload;
         for (Group group : groups) {
-            if (row.allAck() != allAck) {
+            if (row.allAck() != allAck && group.side() != Side.ASYNCHRONOUS) {
                 switchAllAck(group, row.allAck());
             }
             if (row == Row.MANY_QUEUES) {

@@ -150,7 +150,7 @@ final class ClientAssembly {
                         new MisdatedPopHook(PopRecords.of(broker), System::currentTimeMillis),
                         new MinimumHook(writes, store.replication()::commitRule),
                         authentication.bornHosts(),
-                        new JoinHook(messages, broker.getBrokerConfig())));
+                        new JoinHook(messages)));
     }
 
     /** Needs RocketMQ's own processors to be registered. */

@@ -126,7 +126,7 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
                         Clock::monotonicMs));
     }
 
-    /** Must precede {@link #admit}, whose executors have to be the outermost. */
+    /** Must precede {@link #admit}, because the admission hands requests to these executors. */
     void countPulls(PullCounter pulls) {
         register(
                 RequestKind.codesOf(Set.of(RequestKind.PULL, RequestKind.POP, RequestKind.ORDERED_POP)::contains),

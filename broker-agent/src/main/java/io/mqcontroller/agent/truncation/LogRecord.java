@@ -45,6 +45,7 @@ public final class LogRecord {
     private final long offset;
     private final int systemFlag;
     private final long bornWallMs;
+    private final ByteBuffer bornHost;
     private final long storedWallMs;
     private final int reconsumeTimes;
     private final ByteBuffer body;
@@ -61,7 +62,7 @@ public final class LogRecord {
         offset = in.getLong();
         systemFlag = in.getInt();
         bornWallMs = in.getLong();
-        take(in, hostBytes(BORN_HOST_V6));
+        bornHost = take(in, hostBytes(BORN_HOST_V6));
         storedWallMs = in.getLong();
         take(in, hostBytes(STORE_HOST_V6));
         reconsumeTimes = in.getInt();
@@ -254,7 +255,12 @@ public final class LogRecord {
         return storedWallMs;
     }
 
-    int flag() {
+    /** The address and port of the producer's connection. */
+    public ByteBuffer bornHost() {
+        return bornHost.asReadOnlyBuffer();
+    }
+
+    public int flag() {
         return flag;
     }
 

@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.rocketmq.common.message.Message;
-import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.common.message.MessageExtBatch;
@@ -23,8 +25,14 @@ import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.SelectMappedBufferResult;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** Finds what an earlier attempt of a send has stored. It reads only what the commit log has gained since that attempt began. */
+/**
+ * Finds what the lost attempt of a {@link RepeatedSend} has stored. It reads only what the commit log has gained since that attempt began.
+ *
+ * <p>A copy has the request's connection, time, destination and content, and {@link IdenticalSends} rules out a second such request. Any
+ * other record with its time and id leaves the outcome unknown.
+ */
 @NullMarked
 final class CopySearch {
     /** Only the headers in this range are read, and it is in the page cache. */
@@ -32,11 +40,12 @@ final class CopySearch {
 
     private static final int BORN_POSITION = MessageHeader.BYTES + Integer.BYTES;
 
-    /** The application sets these among RocketMQ's own properties, most of which change on the way into the log. */
-    private static final Set<String> COMPARED = Set.of("UNIQ_KEY", "KEYS", "TAGS", "TIMER_DELIVER_MS");
+    /** A broker adds, changes or removes these properties on the way into the log. */
+    private static final Set<String> OF_BROKER =
+            Set.of("CLUSTER", "MSG_REGION", "TRACE_ON", "WAIT", "INNER_BASE", "INNER_MULTI_QUEUE_OFFSET", "__CRC32#");
 
-    /** RocketMQ's proxy sets this for each attempt. */
-    private static final String BORN_PROPERTY = "BORN_TIMESTAMP";
+    /** It adds these when it moves a timed or delayed message to the topic in which it waits. */
+    private static final Set<String> OF_DELAY = Set.of("REAL_TOPIC", "REAL_QID", "TIMER_OUT_MS");
 
     private final DefaultMessageStore store;
     private final LogRanges log;
@@ -55,30 +64,37 @@ final class CopySearch {
         log = new LogRanges(store);
     }
 
-    Result find(MessageExt send, EarlierAttempt attempt) {
-        List<Message> parts = partsOf(send);
+    /** @param before was read before the lost attempt began */
+    Result find(MessageExt send, LogTip before) {
+        List<Message> parts = send instanceof MessageExtBatch batch && !batch.isInnerBatch()
+                ? partsOfBatch(send.getBody())
+                : List.of(send);
+        Set<String> ids = Stream.concat(Stream.of(send), parts.stream())
+                .map(message -> Objects.requireNonNullElse(message.getProperty("UNIQ_KEY"), ""))
+                .collect(Collectors.toSet());
         List<LogRecord> found = new ArrayList<>();
+        AtomicBoolean hasItsId = new AtomicBoolean();
         long end = log.end();
-        long offset = startOf(attempt.before(), end);
+        long offset = startOf(before, end);
         long limit = Math.min(end, offset + maxBytes);
         while (offset >= 0 && offset < limit && found.size() < parts.size()) {
-            offset = searchFile(offset, limit, attempt.bornWallMs(), record -> {
-                if (isCopy(record, send, parts.get(found.size()))) {
-                    found.add(record);
+            offset = searchFile(offset, limit, send.getBornTimestamp(), record -> {
+                if (ids.contains(record.properties().getOrDefault("UNIQ_KEY", ""))) {
+                    hasItsId.set(true);
+                    if (isCopy(record, send, parts.get(found.size()))) {
+                        found.add(record);
+                    }
                 }
                 return found.size() < parts.size();
             });
         }
-        return new Result(found, !found.isEmpty() && found.size() == parts.size(), found.isEmpty() && offset >= end);
+        return new Result(found, !found.isEmpty() && found.size() == parts.size(), !hasItsId.get() && offset >= end);
     }
 
     /** Empty for a malformed batch. */
-    private static List<Message> partsOf(MessageExt send) {
-        if (!(send instanceof MessageExtBatch batch) || batch.isInnerBatch()) {
-            return List.of(send);
-        }
+    static List<Message> partsOfBatch(byte[] body) {
         try {
-            return MessageDecoder.decodeMessages(ByteBuffer.wrap(send.getBody()));
+            return MessageDecoder.decodeMessages(ByteBuffer.wrap(body));
         } catch (Exception malformed) {
             return List.of();
         }
@@ -142,18 +158,34 @@ final class CopySearch {
     }
 
     private static boolean isCopy(LogRecord record, MessageExt send, Message part) {
-        boolean sameTopic = record.isHalf()
-                ? record.storedTopic().equals(send.getTopic()) && record.topic().equals(send.getProperty("REAL_TOPIC"))
-                : record.topic().equals(send.getTopic());
-        return sameTopic
+        // A half message is in its own topic already, and has its destination among its properties.
+        boolean sameDestination = record.isHalf()
+                ? record.storedTopic().equals(send.getTopic())
+                : record.topic().equals(send.getTopic()) && record.queueId() == send.getQueueId();
+        return sameDestination
+                && record.bornHost().equals(send.getBornHostBytes())
+                && record.flag() == part.getFlag()
                 && record.body().equals(ByteBuffer.wrap(Objects.requireNonNullElse(part.getBody(), new byte[0])))
-                && record.properties().entrySet().containsAll(contentOf(part).entrySet());
+                && hasPropertiesOf(record, send, part);
     }
 
-    private static Map<String, String> contentOf(Message message) {
-        Map<String, String> content = new HashMap<>(Objects.requireNonNullElse(message.getProperties(), Map.of()));
-        content.keySet().removeIf(name -> MessageConst.STRING_HASH_SET.contains(name) && !COMPARED.contains(name));
-        content.remove(BORN_PROPERTY);
-        return content;
+    private static boolean hasPropertiesOf(LogRecord record, MessageExt send, Message part) {
+        boolean delayed = !record.storedTopic().equals(send.getTopic());
+        Map<String, String> stored = ofClient(record.properties(), delayed);
+        Map<String, String> sent = ofClient(part.getProperties(), delayed);
+        if (stored.equals(sent)) {
+            return true;
+        }
+        // RocketMQ 5.3.0 appends the properties of a batch to those of each part.
+        sent.putAll(ofClient(send.getProperties(), delayed));
+        return stored.equals(sent);
+    }
+
+    private static Map<String, String> ofClient(@Nullable Map<String, String> properties, boolean delayed) {
+        Map<String, String> kept = new HashMap<>(Objects.requireNonNullElse(properties, Map.of()));
+        kept.keySet().removeIf(name -> OF_BROKER.contains(name) || (delayed && OF_DELAY.contains(name)));
+        // RocketMQ's decoder skips empty values.
+        kept.values().removeIf(String::isEmpty);
+        return kept;
     }
 }

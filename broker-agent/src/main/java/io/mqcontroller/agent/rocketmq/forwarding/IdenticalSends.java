@@ -1,34 +1,57 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Counts the forwarded sends that a commit log cannot tell apart: one message, sent repeatedly within a millisecond. A repetition of one
- * could join the copy of another, and two acknowledgements would stand for one message. For any thread.
+ * Finds the forwarded sends that a commit log may not tell apart: one message, sent repeatedly within a millisecond, alone or in batches.
+ * A repetition of one could join the copy of another, and two acknowledgements would stand for one message. For any thread.
  */
 @NullMarked
 final class IdenticalSends {
     /** Identical sends arrive together. */
-    private static final int MAX_REMEMBERED = 4_096;
+    private static final int MAX_REMEMBERED = 16_384;
 
     /** A collision only prevents a repetition. */
-    private record Key(long bornWallMs, int propertiesHash) {}
+    private record Key(long bornWallMs, int idHash) {}
 
     private final Map<Key, AtomicInteger> recent = new LinkedHashMap<>();
 
-    /** Returns how many sends are like this one, itself included. Later arrivals raise the number. */
-    synchronized AtomicInteger add(RemotingCommand send) {
-        Key key = new Key(
-                SendField.BORN.numberIn(send), SendField.PROPERTIES.in(send).hashCode());
-        AtomicInteger count = recent.computeIfAbsent(key, first -> new AtomicInteger());
-        count.incrementAndGet();
-        if (recent.size() > MAX_REMEMBERED) {
-            recent.remove(recent.keySet().iterator().next());
+    /** Returns whether no other send has this one's time and one of its message ids. Later arrivals can change that. */
+    BooleanSupplier add(RemotingCommand send) {
+        long bornWallMs = SendField.BORN.numberIn(send);
+        Set<Key> keys = new HashSet<>();
+        Map<String, String> properties = MessageDecoder.string2messageProperties(SendField.PROPERTIES.in(send));
+        keys.add(new Key(bornWallMs, Objects.hashCode(properties.get("UNIQ_KEY"))));
+        if (Boolean.parseBoolean(SendField.BATCH.in(send))) {
+            CopySearch.partsOfBatch(send.getBody())
+                    .forEach(part -> keys.add(new Key(bornWallMs, Objects.hashCode(part.getProperty("UNIQ_KEY")))));
         }
-        return count;
+        List<AtomicInteger> counts = count(keys);
+        return () -> counts.stream().allMatch(count -> count.get() == 1);
+    }
+
+    private synchronized List<AtomicInteger> count(Collection<Key> keys) {
+        List<AtomicInteger> counts = keys.stream()
+                .map(key -> recent.computeIfAbsent(key, _ -> new AtomicInteger()))
+                .toList();
+        counts.forEach(AtomicInteger::incrementAndGet);
+        Iterator<Key> oldest = recent.keySet().iterator();
+        while (recent.size() > MAX_REMEMBERED + keys.size()) {
+            oldest.next();
+            oldest.remove();
+        }
+        return counts;
     }
 }

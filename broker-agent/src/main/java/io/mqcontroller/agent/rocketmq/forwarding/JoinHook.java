@@ -4,7 +4,6 @@ import io.mqcontroller.agent.truncation.LogRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.common.message.MessageAccessor;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExt;
@@ -18,51 +17,42 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Joins a send to the copy that its {@link EarlierAttempt} has stored. RocketMQ is told that the copy is stored but unconfirmed, and builds
+ * Joins a {@link RepeatedSend} to the copy that its lost attempt has stored. RocketMQ is told that the copy is unconfirmed, and builds
  * its usual response. {@link RequestAdmission} keeps that response until the replicas have the copy.
+ *
+ * <p>A client's own retry is stored again. It looks exactly like an application that sends one message to a second queue on purpose.
  */
 @NullMarked
 public final class JoinHook implements PutMessageHook {
     private final CopySearch search;
-    private final BrokerConfig config;
 
-    public JoinHook(DefaultMessageStore store, BrokerConfig config) {
-        this(new CopySearch(store, CopySearch.MAX_SEARCHED_BYTES), config);
+    public JoinHook(DefaultMessageStore store) {
+        this(new CopySearch(store, CopySearch.MAX_SEARCHED_BYTES));
     }
 
-    JoinHook(CopySearch search, BrokerConfig config) {
+    JoinHook(CopySearch search) {
         this.search = search;
-        this.config = config;
     }
 
     @Override
     public String hookName() {
-        return "join an earlier attempt";
+        return "join a lost attempt";
     }
 
     @Override
     public @Nullable PutMessageResult executeBeforePutMessage(MessageExt message) {
         Call call = RequestAdmission.currentCall();
-        EarlierAttempt earlier = call == null ? null : call.attempts().earlier();
-        if (call == null || earlier == null) {
+        LogTip before = call == null ? null : call.attempts().lostAfter().orElse(null);
+        if (call == null || before == null) {
             return null;
         }
-        CopySearch.Result found = search.find(message, earlier);
-        if (found.whole()
-                && (earlier.sameRequest() || !mayBeRolledBack(found.records().get(0)))) {
-            call.attempts()
-                    .onJoined(found.records().get(found.records().size() - 1).end());
+        CopySearch.Result found = search.find(message, before);
+        if (found.whole()) {
+            call.attempts().onJoined(found.records().getLast().end());
             return resultOf(message, found.records());
         }
-        // A client that retries accepts a duplicate. A client whose forwarder repeats the send does not know of it.
-        return earlier.sameRequest() && !found.provenAbsent()
-                ? new PutMessageResult(PutMessageStatus.UNKNOWN_ERROR, null)
-                : null;
-    }
-
-    /** A producer whose send has failed answers a check with a rollback, and the broker would never check that copy again. */
-    private boolean mayBeRolledBack(LogRecord copy) {
-        return copy.isHalf() && System.currentTimeMillis() - copy.storedWallMs() >= config.getTransactionTimeOut();
+        // The client does not know of the repetition, so it expects no duplicate.
+        return found.provenAbsent() ? null : new PutMessageResult(PutMessageStatus.UNKNOWN_ERROR, null);
     }
 
     private static PutMessageResult resultOf(MessageExt message, List<LogRecord> copy) {

@@ -41,8 +41,8 @@ public final class RepeatedSend {
         return request.getCode() == CODE ? request.getRemark() : "";
     }
 
-    /** Turns a repeated send into the client's request. Empty for any other request. */
-    static Optional<EarlierAttempt> restore(RemotingCommand request) {
+    /** Turns a repeated send into the client's request, and returns the tip before its first attempt. Empty for any other request. */
+    static Optional<LogTip> restore(RemotingCommand request) {
         if (request.getCode() != CODE) {
             return Optional.empty();
         }
@@ -51,7 +51,6 @@ public final class RepeatedSend {
             throw new RejectedExecutionException("a repeated send does not name its first attempt");
         }
         request.setCode(Integer.parseInt(mark.group(1)));
-        LogTip before = new LogTip(Integer.parseInt(mark.group(2)), Long.parseLong(mark.group(3)));
-        return Optional.of(EarlierAttempt.of(request, before, true));
+        return Optional.of(new LogTip(Integer.parseInt(mark.group(2)), Long.parseLong(mark.group(3))));
     }
 }

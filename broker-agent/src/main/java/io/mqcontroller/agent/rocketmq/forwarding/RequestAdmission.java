@@ -29,7 +29,6 @@ import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.netty.RequestTask;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
-import org.apache.rocketmq.remoting.protocol.header.SendMessageResponseHeader;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +53,6 @@ public final class RequestAdmission {
     private final AdmissionQueue<Call> queue;
     private final Deadlines deadlines = new Deadlines();
     private final DefaultProducers defaultProducers = new DefaultProducers();
-    private final FailedAttempts failedAttempts = new FailedAttempts();
     private final SendCounter sends = new SendCounter();
     private final WakeUpBatch wakeUps = new WakeUpBatch();
     private final Semaphore delaySlots = new Semaphore(MAX_DELAYED_REJECTIONS);
@@ -104,7 +102,6 @@ public final class RequestAdmission {
     }
 
     public void onPromotion() {
-        failedAttempts.clear();
         report(queue::onPromotion);
     }
 
@@ -164,16 +161,13 @@ public final class RequestAdmission {
     }
 
     void onArrival(Call.Arrival arrival) {
-        Optional<EarlierAttempt> lost = RepeatedSend.restore(arrival.request());
+        Optional<LogTip> lostAfter = RepeatedSend.restore(arrival.request());
         int code = arrival.request().getCode();
         OptionalLong knownTimeoutMs = settings.producerTimeoutMs(arrival, this::hasDefaultTimeout);
         Deadline deadline =
                 assignDeadline(arrival, knownTimeoutMs.orElse(settings.clientTimeoutMs(arrival.kind(), code)));
         Call call = new Call(arrival, settings.typeOf(arrival.kind(), code), deadline, knownTimeoutMs.isPresent());
-        if (arrival.isProducersSend()) {
-            Optional<EarlierAttempt> failed = failedAttempts.take(arrival::messageId, nowMs.getAsLong());
-            lost.or(() -> failed).ifPresent(call.attempts()::follow);
-        }
+        lostAfter.ifPresent(call.attempts()::onRepeated);
         if (call.isAnsweredByDeadline()) {
             CallsInFlight.of(arrival.channel()).add(arrival.request(), new Responses(call));
             forwarding.journal().onCall(arrival.kind(), arrival.channel(), arrival.request());
@@ -227,7 +221,6 @@ public final class RequestAdmission {
             }
             if (call.attempts().isServedHere()) {
                 call.countIn(sends, SendOutcome.ABANDONED, null);
-                rememberForRetry(call, true);
                 report(() -> queue.onAbandoned(call));
             }
         }
@@ -260,31 +253,10 @@ public final class RequestAdmission {
                 && (now == Availability.WRITABLE || now == Availability.BELOW_MINIMUM);
     }
 
-    private void rememberForRetry(Call call, boolean mayBeStored) {
-        call.attempts()
-                .forRetry(mayBeStored)
-                .ifPresent(attempt -> call.arrival()
-                        .messageId()
-                        .ifPresent(message -> failedAttempts.add(message, attempt, nowMs.getAsLong())));
-    }
-
-    /** A client's retry usually chooses another queue than the attempt that it has joined. */
-    private static void nameQueueOfCopy(Call call, RemotingCommand response) {
-        EarlierAttempt earlier = call.attempts().earlier();
-        if (earlier != null
-                && call.attempts().joinedEnd().isPresent()
-                && earlier.queueId() >= 0
-                && earlier.queueId() != SendField.QUEUE.numberIn(call.request())
-                && response.readCustomHeader() instanceof SendMessageResponseHeader header) {
-            header.setQueueId(earlier.queueId());
-        }
-    }
-
     private void onResponse(Call call, RemotingCommand response) {
         call.markAnswered();
         // Also RocketMQ's fast failure, which takes a request from its pool without running it.
         boolean fromProcessor = !WriteAnswers.isTimeout(response);
-        nameQueueOfCopy(call, response);
         boolean overloaded = response.getCode() == ResponseCode.SYSTEM_BUSY || WriteAnswers.isOverloaded(response);
         if (response.getCode() != ResponseCode.SUCCESS && call.arrival().isOwnSend()) {
             WriteAnswers.admitEarlierAttempts(
@@ -298,9 +270,6 @@ public final class RequestAdmission {
             if (outcome != SendOutcome.ACKNOWLEDGED && settings.failsUnconfirmedSends()) {
                 WriteAnswers.failIfUnconfirmed(response);
             }
-        }
-        if (response.getCode() != ResponseCode.SUCCESS && !WriteAnswers.isUnconfirmed(response)) {
-            rememberForRetry(call, WriteAnswers.isTimeout(response) || WriteAnswers.isOvertaken(response));
         }
         boolean failedSend =
                 response.getCode() != ResponseCode.SUCCESS && call.arrival().isOwnSend();
@@ -324,7 +293,7 @@ public final class RequestAdmission {
         Optional<Attempt> current = attemptOf(request);
         current.ifPresent(attempt -> {
             attempt.continuesLater = true;
-            attempt.decision.request().attempts().onServing(Optional.empty());
+            attempt.decision.request().attempts().setServedHere(false);
             report(() -> queue.onNotTaken(attempt.decision.request()));
         });
         return current.isPresent();
@@ -380,7 +349,7 @@ public final class RequestAdmission {
             return null;
         }
         if (call.arrival().isProducersSend()) {
-            call.attempts().onServing(broker.logTip());
+            call.attempts().setServedHere(true);
         }
         RemotingCommand response = local.processRequest(ctx, call.request());
         attempt.awaitsStore = response == null && call.type() == Type.SEND;

@@ -2,19 +2,19 @@ package io.mqcontroller.agent.rocketmq.forwarding;
 
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks which attempt of one send may have reached a commit log. For any thread. */
+/** Tracks where one request to send may have reached a commit log. For any thread. */
 @NullMarked
 final class SendAttempts {
     private final RemotingCommand send;
-    private volatile @Nullable EarlierAttempt earlier;
-    private volatile @Nullable LogTip servedAfter;
+    private volatile @Nullable LogTip lostAfter;
+    private volatile boolean servedHere;
     private volatile OptionalLong joinedEnd = OptionalLong.empty();
-    private @Nullable AtomicInteger identical;
+    private @Nullable BooleanSupplier unique;
     private boolean confirming;
     private long confirmationBeganMs = Long.MIN_VALUE;
 
@@ -22,65 +22,45 @@ final class SendAttempts {
         this.send = send;
     }
 
-    @Nullable
-    EarlierAttempt earlier() {
-        return earlier;
-    }
-
-    void follow(EarlierAttempt attempt) {
-        earlier = attempt;
+    /** Takes the tip that a forwarder has named in its {@link RepeatedSend}. */
+    void onRepeated(LogTip before) {
+        lostAfter = before;
     }
 
     /** Set if a master got this very request, and did not say what became of it. */
     Optional<LogTip> lostAfter() {
-        return Optional.ofNullable(earlier).filter(EarlierAttempt::sameRequest).map(EarlierAttempt::before);
+        return Optional.ofNullable(lostAfter);
     }
 
-    void onServing(Optional<LogTip> tip) {
-        servedAfter = tip.orElse(null);
+    void setServedHere(boolean served) {
+        servedHere = served;
     }
 
     boolean isServedHere() {
-        return servedAfter != null;
+        return servedHere;
     }
 
     void onJoined(long logEnd) {
         joinedEnd = OptionalLong.of(logEnd);
     }
 
-    /** Where the copy of the earlier attempt ends, if the send has joined it. */
+    /** Where the copy of the lost attempt ends, if the send has joined it. */
     OptionalLong joinedEnd() {
         return joinedEnd;
     }
 
     synchronized void onForwarding(IdenticalSends forwarded) {
-        if (identical == null) {
-            identical = forwarded.add(send);
+        if (unique == null) {
+            unique = forwarded.add(send);
         }
     }
 
     /** Notes that the forwarded send has no known outcome, and returns whether it may be repeated. */
     synchronized boolean onLost(LogTip before) {
-        if (lostAfter().isEmpty()) {
-            earlier = EarlierAttempt.of(send, before, true);
+        if (lostAfter == null) {
+            lostAfter = before;
         }
-        return identical != null && identical.get() == 1;
-    }
-
-    /**
-     * The attempt that the client's retry may join at this master.
-     *
-     * @param mayBeStored false if this attempt was rejected
-     */
-    Optional<EarlierAttempt> forRetry(boolean mayBeStored) {
-        LogTip before = servedAfter;
-        if (before != null && mayBeStored && joinedEnd.isEmpty() && lostAfter().isEmpty()) {
-            return Optional.of(EarlierAttempt.of(send, before, false));
-        }
-        // Another master may hand a lost attempt out too.
-        return Optional.ofNullable(earlier)
-                .filter(attempt -> !attempt.sameRequest() || before != null)
-                .map(attempt -> new EarlierAttempt(attempt.before(), attempt.bornWallMs(), attempt.queueId(), false));
+        return unique != null && unique.getAsBoolean();
     }
 
     synchronized boolean isConfirming() {

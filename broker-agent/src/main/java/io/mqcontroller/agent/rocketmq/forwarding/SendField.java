@@ -8,9 +8,9 @@ import org.jspecify.annotations.NullMarked;
 enum SendField {
     GROUP("producerGroup", "a"),
     TOPIC("topic", "b"),
-    QUEUE("queueId", "e"),
     BORN("bornTimestamp", "g"),
-    PROPERTIES("properties", "i");
+    PROPERTIES("properties", "i"),
+    BATCH("batch", "m");
 
     private final String longName;
     private final String shortName;

@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -52,13 +51,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks which sends join an earlier attempt, with RocketMQ's send processor and a real store. */
+/** Checks which sends join a stored copy, with RocketMQ's send processor and a real store. */
 @Tag("stores")
 @NullMarked
 class JoinHookTest extends RoutingFixture {
     private static final long SEARCHED_BYTES = 200_000;
 
     private final AtomicLong born = new AtomicLong(1_000);
+    private volatile int clientPort = 2;
     private StoreReplica master;
     private DefaultMessageStore store;
     private BrokerController broker;
@@ -95,7 +95,7 @@ class JoinHookTest extends RoutingFixture {
                         });
         broker.registerMessageStoreHook();
         store.getPutMessageHookList()
-                .addAll(0, List.of(new LoopbackClient(), new JoinHook(new CopySearch(store, SEARCHED_BYTES), config)));
+                .addAll(0, List.of(new LoopbackClient(), new JoinHook(new CopySearch(store, SEARCHED_BYTES))));
         stock = new SendMessageProcessor(broker) {
             @Override
             protected void doResponse(ChannelHandlerContext ctx, RemotingCommand request, RemotingCommand response) {
@@ -112,69 +112,63 @@ class JoinHookTest extends RoutingFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"user\1x", "DELAY\1" + "3", "TRAN_MSG\1true\2PGROUP\1g"})
-    void aRetryWaitsForItsFirstAttemptAndOnlyOneDoes(String property) throws Exception {
+    @CsvSource({"0, 17", "1, 17", "0, 1"})
+    void aClientsSendIsStoredAlthoughAFailedOneHadItsId(int queue, int delayLevel) throws Exception {
+        fail(send("t", 0, "body", "DELAY\1" + 17));
+        replicate(true);
+
+        assertIsStored(send("t", queue, "body", "DELAY\1" + delayLevel));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"user\1x", "DELAY\1" + "3", "TIMER_DELAY_SEC\1" + "0", "TRAN_MSG\1true\2PGROUP\1g"})
+    void aRepeatedSendWaitsForItsCopy(String property) throws Exception {
         master.write("earlier", 3);
         long offset = store.getMaxPhyOffset();
-        fail(send("t", 1, "body", property));
+        RemotingCommand send = send("t", 1, "body", property);
+        fail(send);
         long end = store.getMaxPhyOffset();
-        assertEquals(
-                ResponseCode.SYSTEM_ERROR, codeFor(send("t", 2, "body", property)), "the slave still lacks the copy");
+        assertEquals(ResponseCode.SYSTEM_ERROR, codeFor(repeated(send)), "the slave still lacks the copy");
 
         replicate(true);
-        SendMessageResponseHeader joined = acknowledged(send("t", 3, "body", property));
+        SendMessageResponseHeader joined = acknowledged(repeated(send));
         assertEquals(end, store.getMaxPhyOffset());
         assertEquals(offset, MessageDecoder.decodeMessageId(joined.getMsgId()).getOffset());
         assertEquals(store.lookMessageByOffset(offset).getQueueOffset(), joined.getQueueOffset());
         assertEquals(1, joined.getQueueId());
-
-        assertIsStored(send("t", 3, "body", property));
     }
 
+    /** The fields are the topic, the queue, the flag and the properties. */
     @ParameterizedTest
-    @CsvSource({"u, body, TAGS, a", "t, other, TAGS, a", "t, body, TAGS, b", "t, body, user, a"})
-    void anotherMessageWithTheSameIdIsStored(String topic, String body, String name, String value) throws Exception {
-        fail(send("t", 0, "body", "TAGS\1a"));
-        replicate(true);
+    @CsvSource({
+        "b, u",
+        "e, 1",
+        "h, 1",
+        "i, UNIQ_KEY=A;TAGS=a;DELAY=1",
+        "i, UNIQ_KEY=A;TAGS=a;TIMER_DELAY_SEC=1",
+        "i, UNIQ_KEY=A;TAGS=a",
+        "i, UNIQ_KEY=A;DELAY=17",
+        "i, UNIQ_KEY=A;TAGS=b;DELAY=17"
+    })
+    void aRepeatedSendJoinsNoOtherRequestWithItsIdAndTime(String field, String value) throws Exception {
+        RemotingCommand stored = send("t", 0, "body", "TAGS\1a\2DELAY\1" + 17);
+        acknowledged(stored);
+        RemotingCommand other = repeated(stored);
+        other.addExtField(field, value.replace('=', '\1').replace(';', '\2'));
 
-        assertIsStored(send(topic, 0, body, name + "\1" + value));
+        assertEquals(ResponseCode.SYSTEM_ERROR, codeFor(other));
     }
 
     @Test
-    void aHalfMessageThatMayHaveBeenCheckedAbsorbsNoRetry() throws Exception {
-        config.setTransactionTimeOut(0);
-        fail(send("t", 0, "body", "TRAN_MSG\1true\2PGROUP\1g"));
-        replicate(true);
+    void aRepeatedSendJoinsNoOtherBodyAndNoOtherConnection() throws Exception {
+        RemotingCommand stored = send();
+        acknowledged(stored);
+        RemotingCommand other = repeated(stored);
+        other.setBody(new byte[] {1});
+        assertEquals(ResponseCode.SYSTEM_ERROR, codeFor(other));
 
-        assertIsStored(send("t", 0, "body", "TRAN_MSG\1true\2PGROUP\1g"));
-    }
-
-    @Test
-    void anAttemptAbsorbsNothingLaterOrAfterAnotherMaster() throws Exception {
-        for (Runnable meanwhile : List.<Runnable>of(
-                () -> nowMs.addAndGet(FailedAttempts.REMEMBERED_MS), forwarding.admission()::onPromotion)) {
-            fail(send());
-            meanwhile.run();
-            replicate(true);
-            assertIsStored(send());
-        }
-    }
-
-    @Test
-    void anAttemptAbsorbsARetryOnceItsConnectionHasClosed() throws Exception {
-        respondsHere = false;
-        arrive(send());
-        next(servedHere);
-        respondsHere = true;
-        assertIsStored(send());
-        long end = store.getMaxPhyOffset();
-
-        client.close();
-        client = newClient();
-        assertEquals(
-                0,
-                MessageDecoder.decodeMessageId(acknowledged(send()).getMsgId()).getOffset());
-        assertEquals(end, store.getMaxPhyOffset());
+        clientPort++;
+        assertEquals(ResponseCode.SYSTEM_ERROR, codeFor(repeated(stored)));
     }
 
     @Test
@@ -212,6 +206,9 @@ class JoinHookTest extends RoutingFixture {
         acknowledged(batch(2, "c"));
         long end = store.getMaxPhyOffset();
 
+        RemotingCommand toOtherQueue = repeated(whole);
+        toOtherQueue.addExtField("e", "1");
+        assertEquals(ResponseCode.SYSTEM_ERROR, codeFor(toOtherQueue));
         assertEquals(ids, acknowledged(RepeatedSend.of(whole, new LogTip(1, 0))).getMsgId());
         assertEquals(ResponseCode.SYSTEM_ERROR, codeFor(RepeatedSend.of(batch(2, "c", "d"), new LogTip(1, 0))));
         assertEquals(end, store.getMaxPhyOffset());
@@ -222,6 +219,10 @@ class JoinHookTest extends RoutingFixture {
         RemotingCommand other = RepeatedSend.of(request(RequestCode.UPDATE_AND_CREATE_TOPIC), new LogTip(1, 0));
 
         assertThrows(RejectedExecutionException.class, () -> arrive(other));
+    }
+
+    private static RemotingCommand repeated(RemotingCommand send) {
+        return RepeatedSend.of(send, new LogTip(1, 0));
     }
 
     private void fail(RemotingCommand send) throws Exception {
@@ -286,13 +287,6 @@ class JoinHookTest extends RoutingFixture {
     }
 
     @Override
-    public Optional<LogTip> logTip() {
-        return ((ConfirmedHaService) store.getHaService())
-                .newestEpoch()
-                .map(start -> new LogTip(start.epoch(), store.getMaxPhyOffset()));
-    }
-
-    @Override
     public CompletableFuture<Boolean> confirm(OptionalLong logEnd) {
         // Awaited here, because an embedded channel is for one thread.
         return CompletableFuture.completedFuture(
@@ -300,7 +294,7 @@ class JoinHookTest extends RoutingFixture {
     }
 
     /** An embedded channel has no IP address. */
-    private static final class LoopbackClient implements PutMessageHook {
+    private final class LoopbackClient implements PutMessageHook {
         @Override
         public String hookName() {
             return "loopback client";
@@ -308,7 +302,7 @@ class JoinHookTest extends RoutingFixture {
 
         @Override
         public @Nullable PutMessageResult executeBeforePutMessage(MessageExt message) {
-            message.setBornHost(new InetSocketAddress("127.0.0.1", 2));
+            message.setBornHost(new InetSocketAddress("127.0.0.1", clientPort));
             return null;
         }
     }

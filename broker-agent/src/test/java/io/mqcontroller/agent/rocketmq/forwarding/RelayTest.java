@@ -14,6 +14,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.apache.rocketmq.common.message.Message;
+import org.apache.rocketmq.common.message.MessageAccessor;
+import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -21,6 +25,7 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks how a former master holds, forwards and retries sends. */
@@ -183,11 +188,23 @@ class RelayTest extends RoutingFixture {
         assertOutcomeIsUnknown();
     }
 
-    @Test
-    void aLostSendIsNotRepeatedIfItsCopyCouldBeThatOfAnother() throws Exception {
+    static Stream<RemotingCommand> sendsOfTheSameMessage() {
+        Message part = new Message("t", new byte[] {1});
+        MessageAccessor.putProperty(part, "UNIQ_KEY", "a");
+        RemotingCommand batch = request(RequestCode.SEND_BATCH_MESSAGE, "i", "UNIQ_KEY\1b", "g", "77", "m", "true");
+        batch.setBody(MessageDecoder.encodeMessages(List.of(part)));
+        return Stream.of(
+                identifiedSend(),
+                request(RequestCode.SEND_MESSAGE_V2, "i", "UNIQ_KEY\1a\2WAIT\1false", "g", "77"),
+                batch);
+    }
+
+    @ParameterizedTest
+    @MethodSource("sendsOfTheSameMessage")
+    void aLostSendIsNotRepeatedIfItsCopyCouldBeThatOfAnother(RemotingCommand other) throws Exception {
         follow(true);
         tip = Optional.of(new LogTip(4, 1_000));
-        arrive(identifiedSend());
+        arrive(other);
         next(forwarded).respond(ResponseCode.SUCCESS);
         next(responses);
         loseASend();

@@ -37,9 +37,6 @@ public final class OpenCalls {
     /** A connection's calls take consecutive slots, so the next slot is rarely free. */
     private static final int STRIDE = 4_099;
 
-    /** A producer that was silent for longer has probably written nothing to the dying master either. */
-    private static final long LAST_SEND_WITHIN_MS = 3_000;
-
     private static final VarHandle NUMBERS =
             MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.nativeOrder());
 
@@ -51,15 +48,12 @@ public final class OpenCalls {
     }
 
     /**
-     * Adds a call that has just arrived. A {@link Kind#LAST_SEND} replaces the previous one of its connection.
+     * Adds a call that has just arrived.
      *
      * @param connection above 0
      */
     public void add(int connection, LostCall call, long nowMs) {
-        long key = call.kind() == Kind.LAST_SEND ? keyOf(-connection, 0) : keyOf(connection, call.number());
-        if (call.kind() == Kind.LAST_SEND) {
-            remove(key);
-        }
+        long key = keyOf(connection, call.number());
         for (int probe = 0; probe < PROBES; probe++) {
             int at = slotOf(key, probe);
             long occupant = (long) NUMBERS.getAcquire(memory, at + KEY);
@@ -79,10 +73,7 @@ public final class OpenCalls {
 
     /** Does nothing if the call is not in the table. */
     public void remove(int connection, int number) {
-        remove(keyOf(connection, number));
-    }
-
-    private void remove(long key) {
+        long key = keyOf(connection, number);
         for (int probe = 0; probe < PROBES; probe++) {
             int at = slotOf(key, probe) + KEY;
             if (get(at) == key && NUMBERS.compareAndSet(memory, at, key, FREE)) {
@@ -92,7 +83,7 @@ public final class OpenCalls {
     }
 
     /** Returns the calls for which a client may still wait. Only for a table that no longer changes. */
-    public List<LostCall> lostAt(long exitMs, long nowMs) {
+    public List<LostCall> lostAt(long nowMs) {
         Kind[] kinds = Kind.values();
         List<LostCall> calls = new ArrayList<>();
         for (int at = 0; at < BYTES; at += SLOT_BYTES) {
@@ -100,10 +91,7 @@ public final class OpenCalls {
             long readAtMs = get(at + READ_AT_MS);
             long kindAndNumber = get(at + KIND_AND_NUMBER);
             Kind kind = kinds[(int) (kindAndNumber >> Integer.SIZE)];
-            if (key != FREE
-                    && key != BEING_WRITTEN
-                    && nowMs - readAtMs <= LostCall.MAX_AGE_MS
-                    && (kind != Kind.LAST_SEND || exitMs - readAtMs <= LAST_SEND_WITHIN_MS)) {
+            if (key != FREE && key != BEING_WRITTEN && nowMs - readAtMs <= LostCall.MAX_AGE_MS) {
                 calls.add(new LostCall(
                         kind,
                         (int) kindAndNumber,

@@ -22,8 +22,6 @@ public record LostCall(Kind kind, int number, long ageMs, long session, long sen
         POP,
         POP_NOTICE,
         /** Anything but a long poll. */
-        OTHER,
-        /** Stands for the requests that a producer wrote after this send, and that the master has not read any more. */
-        LAST_SEND
+        OTHER
     }
 }

@@ -162,6 +162,7 @@ final class ClientAssembly {
         routing.holdEarlyReplies(forwarding);
         routing.countPulls(deliveries.pulls());
         routing.admit(forwarding.admission());
+        routing.recordPolls(forwarding);
         // A thread's first write allocates and clears a buffer for the largest message.
         forwarding
                 .admission()

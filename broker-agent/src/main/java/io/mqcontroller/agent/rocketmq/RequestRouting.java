@@ -154,6 +154,18 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
         }
     }
 
+    /** Must follow {@link #admit}, which can hold a pop. */
+    void recordPolls(ClientForwarding forwarding) {
+        for (RequestKind kind : RequestKind.values()) {
+            if (kind.isPoll()) {
+                register(
+                        kind.codes(),
+                        served ->
+                                new Pair<>(served.getObject1(), forwarding.recordingPolls(kind, served.getObject2())));
+            }
+        }
+    }
+
     private void admit(RequestAdmission admission, RequestKind kind, List<Integer> codes) {
         register(
                 codes,

@@ -26,10 +26,11 @@ public final class LostCallCodec {
         return message.build();
     }
 
-    /** Leaves out the kinds of a newer release. */
+    /** Leaves out the kinds of a newer release, and the marks of last sends, which a companion of 0.7.0 adds and which are no calls. */
     static List<LostCall> decode(LostCalls message) {
         return message.getCallsList().stream()
                 .filter(call -> call.getKind() != Kind.KIND_UNSPECIFIED && call.getKind() != Kind.UNRECOGNIZED)
+                .filter(call -> call.getKind() != Kind.LAST_SEND)
                 .map(call -> new LostCall(
                         LostCall.Kind.valueOf(call.getKind().name()),
                         call.getNumber(),

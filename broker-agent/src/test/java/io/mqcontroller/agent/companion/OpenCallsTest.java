@@ -37,7 +37,7 @@ class OpenCallsTest {
         ofBroker.add(2, call(Kind.OTHER, -5), 1_000);
         ofBroker.remove(2, -5);
 
-        assertEquals(List.of(new LostCall(Kind.PULL, -5, 700, 7, 8, -5)), ofCompanion.lostAt(1_500, 1_700));
+        assertEquals(List.of(new LostCall(Kind.PULL, -5, 700, 7, 8, -5)), ofCompanion.lostAt(1_700));
     }
 
     @Test
@@ -53,28 +53,18 @@ class OpenCallsTest {
                 IntStream.range(0, 10_000)
                         .mapToObj(number -> call(Kind.PULL, number))
                         .collect(Collectors.toSet()),
-                Set.copyOf(calls.lostAt(0, 0)));
+                Set.copyOf(calls.lostAt(0)));
     }
 
     @Test
     void aFullTableTakesCallsAgainWhenItsEntriesHaveExpired() {
         IntStream.range(0, 2 * OpenCalls.SLOTS).forEach(number -> calls.add(1, call(Kind.POP, number), 0));
-        assertEquals(OpenCalls.SLOTS, calls.lostAt(0, 0).size());
+        assertEquals(OpenCalls.SLOTS, calls.lostAt(0).size());
 
         long laterMs = LostCall.MAX_AGE_MS + 1;
         calls.add(2, call(Kind.PULL, 3), laterMs);
 
-        assertEquals(List.of(call(Kind.PULL, 3)), calls.lostAt(laterMs, laterMs));
-    }
-
-    @Test
-    void onlyTheLastSendOfAnActiveProducerIsKept() {
-        calls.add(1, call(Kind.LAST_SEND, 4), 0);
-        calls.add(2, call(Kind.LAST_SEND, 5), 9_000);
-        calls.add(2, call(Kind.LAST_SEND, 6), 10_000);
-        calls.remove(2, 6);
-
-        assertEquals(List.of(call(Kind.LAST_SEND, 6)), calls.lostAt(10_000, 10_000));
+        assertEquals(List.of(call(Kind.PULL, 3)), calls.lostAt(laterMs));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import io.mqcontroller.agent.rocketmq.compat.ArrivalExecutor;
 import io.mqcontroller.agent.rocketmq.compat.ClientInternals;
 import java.util.List;
 import java.util.concurrent.AbstractExecutorService;
@@ -23,8 +24,11 @@ public final class AdmittingExecutor extends AbstractExecutorService {
         this.threads = threads;
     }
 
-    /** Replaces a processor's threads, and keeps its admission if it has one. */
+    /** Replaces a processor's threads, and keeps its admission and its observer if it has them. */
     public static ExecutorService replaceThreads(ExecutorService registered, ExecutorService threads) {
+        if (registered instanceof ArrivalExecutor observed) {
+            return observed.withThreads(inner -> replaceThreads(inner, threads));
+        }
         return registered instanceof AdmittingExecutor old
                 ? new AdmittingExecutor(old.admission, old.kind, threads)
                 : threads;

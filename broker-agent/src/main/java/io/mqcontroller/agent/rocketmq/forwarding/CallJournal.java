@@ -23,7 +23,7 @@ final class CallJournal {
         this.nowMs = nowMs;
     }
 
-    /** Takes a poll, or a request that is {@linkplain RequestKind#isAnsweredByDeadline answered by a deadline}. */
+    /** Takes a poll on its arrival, or a request that is {@linkplain RequestKind#isAnsweredByDeadline answered by a deadline}. */
     void onCall(RequestKind kind, Channel channel, RemotingCommand request) {
         Connection connection = ClientProcesses.find(channel).orElse(null);
         OpenCalls calls = table.get().orElse(null);
@@ -31,16 +31,12 @@ final class CallJournal {
         if (connection == null || calls == null || ProxyForwarder.isForwarded(request)) {
             return;
         }
-        if (kind.isPoll()) {
-            connection.onPoll();
-        }
         long session = connection.session();
         // A poll is answered only on the stronger evidence, because its response moves a consumer.
         long sender = kind.isPoll() ? 0 : connection.sender();
         if (session == 0 && sender == 0) {
             return;
         }
-        long now = nowMs.getAsLong();
         int number = request.getOpaque();
         CallsInFlight.of(channel).observeResponses(answered -> onResponse(connection, answered));
         calls.add(
@@ -48,10 +44,7 @@ final class CallJournal {
                 kind.isPoll()
                         ? LongPolls.asLost(kind, request, session)
                         : new LostCall(Kind.OTHER, number, 0, session, sender, 0),
-                now);
-        if (kind == RequestKind.SEND && sender != 0 && !connection.consumes()) {
-            calls.add(connection.id(), new LostCall(Kind.LAST_SEND, number, 0, 0, sender, 0), now);
-        }
+                nowMs.getAsLong());
     }
 
     private void onResponse(Connection connection, int number) {

@@ -6,11 +6,13 @@ import io.mqcontroller.agent.core.admission.Availability;
 import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.jobs.TaskQueue;
 import io.mqcontroller.agent.jobs.Wait;
+import io.mqcontroller.agent.rocketmq.compat.ArrivalExecutor;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
@@ -102,6 +104,18 @@ public final class ClientForwarding {
     void onSend(ChannelHandlerContext client, RemotingCommand send) {
         connections.onSend(client);
         lostCalls.processes().onSend(client.channel(), send);
+    }
+
+    /** Records each poll before it waits for one of these threads, because a busy master is killed with polls in that queue. */
+    public ExecutorService recordingPolls(RequestKind kindOfCode, ExecutorService threads) {
+        return new ArrivalExecutor(
+                (channel, request) -> {
+                    RequestKind kind = kindOfCode.refinedBy(request);
+                    if (kind.isPoll()) {
+                        journal.onCall(kind, channel, request);
+                    }
+                },
+                threads);
     }
 
     CallJournal journal() {

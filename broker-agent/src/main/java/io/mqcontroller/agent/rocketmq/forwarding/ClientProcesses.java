@@ -7,13 +7,15 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SequencedMap;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
@@ -36,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A <b>sender</b> mark is a hash of the host, the producer group, and the part of a message id that names the process.
  * </ul>
  *
- * <p>A mark that two connections of one broker have identifies neither.
+ * <p>A master records no call under a mark that two of its connections have.
  */
 @NullMarked
 final class ClientProcesses {
@@ -54,12 +56,12 @@ final class ClientProcesses {
     private final Map<Long, List<Connection>> holders = new ConcurrentHashMap<>();
     private final AtomicInteger connections = new AtomicInteger();
     private final LongSupplier nowMs;
-    private final LongConsumer onNewSender;
+    private final LongConsumer onNewMark;
 
-    /** @param onNewSender takes the sender mark that a connection has just got */
-    ClientProcesses(LongSupplier nowMs, LongConsumer onNewSender) {
+    /** @param onNewMark takes the mark that a connection has just got */
+    ClientProcesses(LongSupplier nowMs, LongConsumer onNewMark) {
         this.nowMs = nowMs;
-        this.onNewSender = onNewSender;
+        this.onNewMark = onNewMark;
     }
 
     /** Empty before the connection's first heartbeat or send. */
@@ -71,12 +73,13 @@ final class ClientProcesses {
         return holders.getOrDefault(mark, List.of());
     }
 
-    /** Takes a heartbeat that has the subscriptions. */
-    void onHeartbeat(Channel channel, HeartbeatData heartbeat) {
-        // Brokers also forward heartbeats, over connections on which the client's request numbers mean other calls.
-        if (ForwardedConnection.isForwarded(channel)) {
-            return;
-        }
+    /** Leaves out the connections through a companion, which a process has in addition to its direct one. */
+    List<Connection> withSession(long mark) {
+        return withMark(mark).stream().filter(Connection::isDirect).toList();
+    }
+
+    /** Takes a heartbeat that has the subscriptions, and the number that the client itself has given it. */
+    void onHeartbeat(Channel channel, HeartbeatData heartbeat, int number) {
         Stream<String> subscriptions = heartbeat.getConsumerDataSet().stream()
                 .flatMap(consumer -> Stream.concat(
                         Stream.of(consumer.getGroupName()),
@@ -86,7 +89,18 @@ final class ClientProcesses {
                                                 + each.getSubVersion()))));
         // Sorted, because the Go client lists them in another order each time.
         String content = subscriptions.map(String::valueOf).sorted().collect(Collectors.joining("\n"));
-        of(channel).onSession(markOf(channel, "session", heartbeat.getClientID(), content), !content.isEmpty());
+        long mark = markOf(channel, "session", heartbeat.getClientID(), content);
+        if (of(channel).onSession(mark, number, hasTimeOfSubscription(heartbeat))) {
+            onNewMark.accept(mark);
+        }
+    }
+
+    /** A producer has no subscriptions, and some pull consumers give them no time. Their mark can recur after a restart. */
+    private static boolean hasTimeOfSubscription(HeartbeatData heartbeat) {
+        return heartbeat.getConsumerDataSet().stream()
+                .flatMap(consumer -> Stream.ofNullable(consumer.getSubscriptionDataSet()))
+                .flatMap(Set::stream)
+                .anyMatch(subscription -> subscription.getSubVersion() > 0);
     }
 
     void onSend(Channel channel, RemotingCommand send) {
@@ -101,7 +115,7 @@ final class ClientProcesses {
             long mark =
                     of(channel).onSend(SendField.GROUP.in(send), properties.substring(from, until), send.getOpaque());
             if (mark != 0) {
-                onNewSender.accept(mark);
+                onNewMark.accept(mark);
             }
         }
     }
@@ -139,14 +153,16 @@ final class ClientProcesses {
         private final Channel channel;
         private final int id = Math.floorMod(connections.getAndIncrement(), Integer.MAX_VALUE) + 1;
         private final long knownSinceMs = nowMs.getAsLong();
-        private final Deque<Long> sessions = new ArrayDeque<>(1);
+        /** Each with whether it is certain to change at a restart. */
+        private final SequencedMap<Long, Boolean> sessions = new LinkedHashMap<>(2);
+
         private final Map<String, Long> sendersByGroup = new HashMap<>();
         private @Nullable String process;
-        private int lowestNumber;
+        private int lowestSendNumber;
+        private int firstHeartbeatNumber;
         private boolean closed;
         private volatile long session;
         private volatile long sender;
-        private volatile boolean consumes;
 
         /** A proxy, or an application that forwards messages with their ids. */
         private boolean sendsForOthers;
@@ -170,48 +186,47 @@ final class ClientProcesses {
 
         /** The latest mark; 0 if there is none, or if another connection has it too. */
         long session() {
-            return unique(session);
+            long mark = session;
+            return mark != 0 && isDirect() && withSession(mark).size() == 1 ? mark : 0;
         }
 
         /** Like {@link #session}. */
         long sender() {
-            return unique(sender);
-        }
-
-        private long unique(long mark) {
+            long mark = sender;
             return mark != 0 && withMark(mark).size() == 1 ? mark : 0;
         }
 
-        /** Whether the client is known to have long polls, at this broker or at others. */
-        boolean consumes() {
-            return consumes;
+        private boolean isDirect() {
+            return !ForwardedConnection.isForwarded(channel);
         }
 
-        void onPoll() {
-            consumes = true;
-        }
-
-        /** The earliest request number among its sends. */
-        synchronized int lowestNumber() {
-            return lowestNumber;
-        }
-
-        private synchronized void onSession(long mark, boolean hasConsumers) {
-            consumes |= hasConsumers;
-            if (!sessions.contains(mark) && !closed) {
-                hold(mark);
-                sessions.add(mark);
-                if (sessions.size() > MAX_MARKS_OF_A_KIND) {
-                    release(sessions.remove());
-                }
+        /** The earliest request number among the sends or the heartbeats that gave it this mark; empty if the mark is too weak. */
+        synchronized OptionalInt firstNumberWith(long mark) {
+            if (sendersByGroup.containsValue(mark)) {
+                return OptionalInt.of(lowestSendNumber);
             }
+            return sessions.getOrDefault(mark, false) ? OptionalInt.of(firstHeartbeatNumber) : OptionalInt.empty();
+        }
+
+        /** Returns whether the mark is new. */
+        private synchronized boolean onSession(long mark, int number, boolean changesAtRestart) {
             session = mark;
+            if (sessions.containsKey(mark) || closed) {
+                return false;
+            }
+            firstHeartbeatNumber = sessions.isEmpty() ? number : firstHeartbeatNumber;
+            hold(mark);
+            sessions.put(mark, changesAtRestart);
+            if (sessions.size() > MAX_MARKS_OF_A_KIND) {
+                release(sessions.pollFirstEntry().getKey());
+            }
+            return true;
         }
 
         /** Returns the mark if it is new, and otherwise 0. */
         private synchronized long onSend(String group, String ofProcess, int number) {
             // By their difference, because the numbers wrap around.
-            lowestNumber = process == null || number - lowestNumber < 0 ? number : lowestNumber;
+            lowestSendNumber = process == null || number - lowestSendNumber < 0 ? number : lowestSendNumber;
             sendsForOthers |= process != null && !process.equals(ofProcess);
             process = ofProcess;
             if (sendsForOthers || closed) {
@@ -239,7 +254,7 @@ final class ClientProcesses {
         private synchronized void close() {
             closed = true;
             session = 0;
-            sessions.forEach(this::release);
+            sessions.keySet().forEach(this::release);
             sessions.clear();
             releaseSenders();
         }

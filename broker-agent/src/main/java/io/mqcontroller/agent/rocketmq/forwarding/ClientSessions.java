@@ -138,7 +138,7 @@ final class ClientSessions {
                 .min(Comparator.naturalOrder())
                 .orElse("");
         Channel channel = client.channel();
-        processes.onHeartbeat(channel, content);
+        processes.onHeartbeat(channel, content, request.getOpaque());
         heartbeats.put(channel, new Heartbeat(client, request, group));
         if (channel.attr(WATCHED).setIfAbsent(true) == null || !channel.isActive()) {
             channel.closeFuture().addListener(closed -> heartbeats.remove(channel));

@@ -73,7 +73,10 @@ public enum RequestKind {
             List.of(SERVE, SERVE, FORWARD, FORWARD, FORWARD, FORWARD, FORWARD),
             "AUTH_CREATE_USER AUTH_UPDATE_USER AUTH_DELETE_USER AUTH_CREATE_ACL AUTH_UPDATE_ACL AUTH_DELETE_ACL"),
 
-    /** Also all other requests of RocketMQ's default processor. An operator addresses a broker deliberately. */
+    /**
+     * Also all other requests of RocketMQ's default processor. An operator addresses a broker deliberately, so
+     * {@link MisdirectedCommands} rejects those that a companion has forwarded.
+     */
     ADMIN(
             List.of(SERVE, SERVE, SERVE, SERVE, SERVE, SERVE, SERVE),
             "GET_BROKER_LITE_INFO GET_PARENT_TOPIC_INFO GET_LITE_TOPIC_INFO"
@@ -141,7 +144,7 @@ public enum RequestKind {
     }
 
     /** Whether RocketMQ may hold it until a message arrives. */
-    boolean isPoll() {
+    public boolean isPoll() {
         return this == PULL || this == POP || this == ORDERED_POP || this == POP_NOTICE;
     }
 

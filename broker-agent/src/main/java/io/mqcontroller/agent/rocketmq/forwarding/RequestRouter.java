@@ -67,7 +67,6 @@ public final class RequestRouter {
             RequestKind kind = kindOfCode.refinedBy(request);
             if (kind.isPoll()) {
                 LongPolls.resetOnClose(ctx.channel());
-                forwarding.journal().onCall(kind, ctx.channel(), request);
             } else if (kind == RequestKind.STARTING_POINT && queries.blocks(request)) {
                 return busy("this broker could not tell a consumer its offset in this queue a moment ago; try again");
             }

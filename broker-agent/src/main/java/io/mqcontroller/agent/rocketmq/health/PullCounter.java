@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.rocketmq.health;
 
 import io.mqcontroller.agent.core.health.SendTally;
-import io.mqcontroller.agent.rocketmq.compat.ClientInternals;
+import io.mqcontroller.agent.rocketmq.compat.ArrivalExecutor;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
@@ -12,14 +12,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 import org.apache.rocketmq.broker.pagecache.ManyMessageTransfer;
-import org.apache.rocketmq.remoting.netty.RequestTask;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.NullMarked;
@@ -52,7 +48,7 @@ public final class PullCounter {
 
     /** Stands in for the threads of a processor of pulls or pops. */
     public ExecutorService around(ExecutorService threads) {
-        return new Arrivals(threads);
+        return new ArrivalExecutor((channel, request) -> responsesOf(channel).await(request.getOpaque()), threads);
     }
 
     /** A served request counts as acknowledged. */
@@ -141,53 +137,5 @@ public final class PullCounter {
         /** Each write has been flushed. A separate flush would wake the next thread twice. */
         @Override
         public void flush(ChannelHandlerContext ctx) {}
-    }
-
-    private final class Arrivals extends AbstractExecutorService {
-        private final ExecutorService threads;
-
-        Arrivals(ExecutorService threads) {
-            this.threads = threads;
-        }
-
-        /** The only method that RocketMQ's server calls. */
-        @Override
-        public Future<?> submit(Runnable processing) {
-            if (processing instanceof RequestTask task) {
-                responsesOf(ClientInternals.channelOf(task))
-                        .await(ClientInternals.requestOf(task).getOpaque());
-            }
-            return threads.submit(processing);
-        }
-
-        @Override
-        public void execute(Runnable task) {
-            threads.execute(task);
-        }
-
-        @Override
-        public void shutdown() {
-            threads.shutdown();
-        }
-
-        @Override
-        public List<Runnable> shutdownNow() {
-            return threads.shutdownNow();
-        }
-
-        @Override
-        public boolean isShutdown() {
-            return threads.isShutdown();
-        }
-
-        @Override
-        public boolean isTerminated() {
-            return threads.isTerminated();
-        }
-
-        @Override
-        public boolean awaitTermination(long timeout, TimeUnit unit) throws InterruptedException {
-            return threads.awaitTermination(timeout, unit);
-        }
     }
 }

@@ -119,7 +119,6 @@ public final class CompanionMain {
             Optional<String> known)
             throws IOException, InterruptedException {
         long beganNanos = System.nanoTime();
-        long exitMs = Clock.monotonicMs();
         boolean handedOver = false;
         long relayMs = will.port().relayMs();
         Optional<String> master = Optional.empty();
@@ -145,7 +144,7 @@ public final class CompanionMain {
                 if (!handedOver && report.successor().isPresent()) {
                     handedOver = true;
                     // Beside this thread, which carries the first sends now.
-                    start("lost-calls", () -> handOver(calls.lostAt(exitMs, Clock.monotonicMs()), report));
+                    start("lost-calls", () -> handOver(calls.lostAt(Clock.monotonicMs()), report));
                 }
                 // A client that waits in vain has no time left for another group.
                 boolean successorLikely = Clock.msSince(beganNanos) < ELECTION_MS
@@ -169,10 +168,7 @@ public final class CompanionMain {
 
     private static void handOver(List<LostCall> calls, EndReport report) {
         report.handOver(calls);
-        say("calls that were open at the exit, and that the new master answers: "
-                + calls.stream()
-                        .filter(call -> call.kind() != LostCall.Kind.LAST_SEND)
-                        .count());
+        say("calls that were open at the exit, and that the new master answers: " + calls.size());
     }
 
     private static void tellRoleIsOver(LastWill will) {

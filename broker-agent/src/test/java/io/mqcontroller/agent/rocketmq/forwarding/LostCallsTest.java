@@ -22,6 +22,8 @@ import org.apache.rocketmq.remoting.protocol.heartbeat.HeartbeatData;
 import org.apache.rocketmq.remoting.protocol.heartbeat.SubscriptionData;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Takes calls from the journal of one broker to the responses of its successor. */
 @NullMarked
@@ -56,19 +58,65 @@ class LostCallsTest {
         assertEquals(List.of(), atSuccessor.answered());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aHeldPollIsAnsweredOnceOnTheConsumersNextConnection(boolean connectsBeforeTheHandOver) {
+        new Client(master, HOST).subscribe(100).pull(5);
+        nowMs++;
+        Client next = new Client(successor, HOST).throughCompanion();
+        if (connectsBeforeTheHandOver) {
+            next.subscribe(100, 9);
+            kill();
+        } else {
+            kill();
+            next.subscribe(100, 9);
+        }
+        runTasks();
+        Client later = new Client(successor, HOST).subscribe(100, 12);
+        runTasks();
+
+        assertEquals(List.of(5), next.answered());
+        assertEquals(List.of(), later.answered());
+    }
+
+    @Test
+    void aConnectionThroughACompanionDoesNotMakeTheDirectOneAmbiguous() {
+        Client direct = new Client(successor, HOST).subscribe(100);
+        new Client(master, HOST).subscribe(100).pull(5);
+        Client forwarded = new Client(successor, HOST).throughCompanion().subscribe(100, 9);
+
+        kill();
+
+        assertEquals(List.of(5), direct.answered());
+        assertEquals(List.of(), forwarded.answered());
+    }
+
+    @Test
+    void aHeartbeatWithoutTheTimeOfASubscriptionProvesNoLaterConnection() {
+        new Client(master, HOST).subscribe(0).pull(5);
+        kill();
+
+        Client restarted = new Client(successor, HOST).subscribe(0, 9);
+        runTasks();
+
+        assertEquals(List.of(), restarted.answered());
+    }
+
     @Test
     void anotherProcessWithTheSameClientIdGetsNoResponse() {
         Client subscribedLater = new Client(successor, HOST).subscribe(200);
         Client onAnotherHost = new Client(successor, "10.0.0.8").subscribe(100);
         new Client(master, HOST).subscribe(100).pull(5);
         nowMs++;
-        Client restarted = new Client(successor, HOST).subscribe(100);
+        Client restarted = new Client(successor, HOST).subscribe(100).subscribe(100, 9);
+        Client restartedAndBusy = new Client(successor, HOST).subscribe(300, 9);
 
         kill();
 
         assertEquals(List.of(), subscribedLater.answered());
         assertEquals(List.of(), onAnotherHost.answered());
         assertEquals(List.of(), restarted.answered());
+        assertEquals(List.of(), restartedAndBusy.answered());
     }
 
     @Test
@@ -101,13 +149,13 @@ class LostCallsTest {
     }
 
     @Test
-    void aProducersNextConnectionEndsItsOpenAndItsUnreadSends() {
+    void aProducersNextConnectionEndsOnlyTheSendsThatTheMasterHasRecorded() {
         Client atMaster = new Client(master, HOST);
         IntStream.rangeClosed(Integer.MAX_VALUE - 3, Integer.MAX_VALUE - 1).forEach(n -> atMaster.send(PROCESS, n));
         atMaster.channel.writeAndFlush(responseTo(Integer.MAX_VALUE - 2));
         kill();
 
-        // The numbers wrap around, and two callers overtake each other.
+        // The numbers wrap around. Those in between may be open calls to other brokers.
         Client next = new Client(successor, HOST);
         next.send(PROCESS, Integer.MIN_VALUE + 2);
         next.send(PROCESS, Integer.MIN_VALUE + 1);
@@ -117,11 +165,11 @@ class LostCallsTest {
                 (RemotingCommand) next.channel.outboundMessages().element();
         assertEquals(ResponseCode.SYSTEM_ERROR, error.getCode());
         assertTrue(error.getRemark().startsWith("the message may or may not be stored"), error.getRemark());
-        assertEquals(List.of(Integer.MIN_VALUE, Integer.MAX_VALUE - 1, Integer.MAX_VALUE), next.answered());
+        assertEquals(List.of(Integer.MAX_VALUE - 1), next.answered());
     }
 
     @Test
-    void aClientWithConsumersGetsResponsesOnlyToCallsThatTheMasterHasRead() {
+    void aSendThatBothMarksProveIsAnsweredOnce() {
         Client atMaster = new Client(master, HOST).subscribe(100);
         atMaster.send(PROCESS, 1);
         atMaster.send(PROCESS, 2);
@@ -129,9 +177,10 @@ class LostCallsTest {
 
         Client next = new Client(successor, HOST);
         next.send(PROCESS, 9);
+        next.subscribe(100, 10);
         runTasks();
 
-        assertEquals(List.of(2), next.answered());
+        assertEquals(List.of(1, 2), next.answered());
     }
 
     @Test
@@ -164,7 +213,7 @@ class LostCallsTest {
         proxy.send("0A00000900021A2B3C4D", 2);
         proxy.send(PROCESS, 3);
 
-        assertTrue(table.lostAt(0, 0).stream().noneMatch(call -> call.number() == 3));
+        assertTrue(table.lostAt(0).stream().noneMatch(call -> call.number() == 3));
     }
 
     private LostCalls broker() {
@@ -177,7 +226,7 @@ class LostCallsTest {
 
     private void kill() {
         nowMs += 500;
-        successor.onHandOver(table.lostAt(nowMs, nowMs));
+        successor.onHandOver(table.lostAt(nowMs));
         runTasks();
     }
 
@@ -219,7 +268,16 @@ class LostCallsTest {
             };
         }
 
+        Client throughCompanion() {
+            RoutingFixture.markAsForwarded(channel);
+            return this;
+        }
+
         Client subscribe(long version) {
+            return subscribe(version, 0);
+        }
+
+        Client subscribe(long version, int number) {
             SubscriptionData subscription = new SubscriptionData("t", "*");
             subscription.setSubVersion(version);
             ConsumerData consumer = new ConsumerData();
@@ -228,7 +286,7 @@ class LostCallsTest {
             HeartbeatData heartbeat = new HeartbeatData();
             heartbeat.setClientID("172.17.0.2@1");
             heartbeat.getConsumerDataSet().add(consumer);
-            broker.processes().onHeartbeat(channel, heartbeat);
+            broker.processes().onHeartbeat(channel, heartbeat, number);
             return this;
         }
 

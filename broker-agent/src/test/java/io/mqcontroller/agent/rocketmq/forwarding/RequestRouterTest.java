@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.core.LostCall;
 import io.mqcontroller.agent.core.admission.AdmissionQueue;
 import io.mqcontroller.agent.rocketmq.tables.FollowedMaster;
 import io.netty.channel.ChannelHandlerContext;
@@ -19,10 +20,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
+import org.apache.rocketmq.remoting.netty.RequestTask;
 import org.apache.rocketmq.remoting.protocol.LanguageCode;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -36,6 +40,24 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Checks where the requests of consumers go. */
 @NullMarked
 class RequestRouterTest extends RoutingFixture {
+    @Test
+    void aPollIsRecordedWhileItWaitsForAThread() throws Exception {
+        permit.grantWithoutEnd(1);
+        assertEquals(ResponseCode.SUCCESS, codeFor(request(RequestCode.HEART_BEAT)));
+        RemotingCommand pull = longPull();
+        CompletableFuture<Void> released = new CompletableFuture<>();
+
+        try (ExecutorService busy = forwarding.recordingPolls(RequestKind.PULL, Executors.newSingleThreadExecutor())) {
+            busy.execute(released::join);
+            assertNotNull(busy.submit(new RequestTask(() -> {}, client.channel(), pull)));
+            released.complete(null);
+        }
+
+        assertEquals(
+                List.of(pull.getOpaque()),
+                openCalls.lostAt(0).stream().map(LostCall::number).toList());
+    }
+
     @ParameterizedTest
     @EnumSource
     void aMasterServesEverythingEvenRightAfterASwitchover(RequestKind kind) throws Exception {

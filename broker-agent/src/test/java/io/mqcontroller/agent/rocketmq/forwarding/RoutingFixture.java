@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.mqcontroller.agent.companion.OpenCalls;
+import io.mqcontroller.agent.companion.ProxyHeader;
 import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.admission.ProducerTimeouts;
 import io.mqcontroller.agent.rocketmq.fencing.AnswerGate;
@@ -9,10 +10,12 @@ import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.tables.FollowedMaster;
 import io.mqcontroller.agent.spi.WritePermit;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -28,6 +31,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.common.BrokerConfig;
+import org.apache.rocketmq.common.constant.HAProxyConstants;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.netty.RequestTask;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -116,6 +120,13 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
                 })
                 .pipeline()
                 .firstContext();
+    }
+
+    /** Does what RocketMQ does with a forwarder's PROXY header. */
+    static void markAsForwarded(Channel channel) {
+        channel.attr(AttributeKey.<String>valueOf(
+                        HAProxyConstants.PROXY_PROTOCOL_TLV_PREFIX + Integer.toHexString(ProxyHeader.PEER_TLV)))
+                .set("10.0.0.9:40000");
     }
 
     void follow(boolean responds) {

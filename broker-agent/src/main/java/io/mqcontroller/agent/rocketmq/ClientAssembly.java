@@ -15,6 +15,7 @@ import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.AgentBroker2Client;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
 import io.mqcontroller.agent.rocketmq.forwarding.JoinHook;
+import io.mqcontroller.agent.rocketmq.forwarding.MisdirectedCommands;
 import io.mqcontroller.agent.rocketmq.forwarding.PinnedConnections;
 import io.mqcontroller.agent.rocketmq.forwarding.ProxyForwarder;
 import io.mqcontroller.agent.rocketmq.forwarding.RoutedRocketMq;
@@ -54,6 +55,7 @@ final class ClientAssembly {
     private final ClientForwarding forwarding;
     private final Broker2Client toClients;
     private final Deliveries deliveries;
+    private final MisdirectedCommands misdirected;
 
     ClientAssembly(
             BrokerController broker,
@@ -69,6 +71,7 @@ final class ClientAssembly {
         this.fencing = fencing;
         this.store = store;
         ports = addresses.ports();
+        misdirected = new MisdirectedCommands(addresses::ownWhileHeld);
         claims = new ConsumerClaims(broker, store.tables()::replicate);
         consumers = new ConsumerRewind(broker, System::nanoTime);
         store.replicateWith(consumers, claims);
@@ -120,7 +123,8 @@ final class ClientAssembly {
     }
 
     RequestPipeline requestPipeline(RequestPipeline stock) {
-        RequestPipeline guarded = authentication.pipeline(stock).pipe(ports.connections());
+        RequestPipeline guarded =
+                misdirected.pipe(authentication.pipeline(stock)).pipe(ports.connections());
         return config.masterService().isPresent()
                 ? guarded.pipe(new PinnedConnections(fencing.permit()::mayAppend, forwarding::remainingMs))
                 : guarded;

@@ -1,6 +1,7 @@
 package io.mqcontroller.it.scenario.clients;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
@@ -10,8 +11,10 @@ import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.remoting.RemotingClient;
 import io.mqcontroller.it.remoting.RemotingFrame;
 import io.mqcontroller.it.scenario.fixtures.ClusterScenario;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -21,6 +24,8 @@ import org.junit.jupiter.api.Test;
 class LostCallsIT extends ClusterScenario {
     private static final int PULL_RETRY_IMMEDIATELY = 20;
     private static final int SYSTEM_ERROR = 1;
+    private static final int SERVICE_NOT_AVAILABLE = 14;
+    private static final int UPDATE_BROKER_CONFIG = 25;
 
     LostCallsIT() {
         super(TestCluster.of("lost-calls")
@@ -32,14 +37,15 @@ class LostCallsIT extends ClusterScenario {
     }
 
     @Test
-    void aKillEndsEveryOpenCallAndNoCallOfAnotherProcess() {
+    void aKillEndsEveryRecordedCallAndNoOther() throws IOException {
         Broker killed = cluster.master();
         String address = killed.address();
         List<Broker> slaves =
                 cluster.brokers().stream().filter(broker -> broker != killed).toList();
         try (GoLikeClient consumer = new GoLikeClient(1);
                 GoLikeClient producer = new GoLikeClient(2);
-                GoLikeClient bystander = new GoLikeClient(3)) {
+                GoLikeClient bystander = new GoLikeClient(3);
+                GoLikeClient newcomer = new GoLikeClient(5)) {
             cluster.brokers().forEach(broker -> succeed(consumer.subscribe(broker.address())));
             slaves.forEach(broker -> succeed(bystander.subscribe(broker.address())));
             long end = 1
@@ -47,7 +53,12 @@ class LostCallsIT extends ClusterScenario {
             // A master that has just started rewinds a consumer that arrives beyond what it has read.
             succeed(consumer.pull(address, 0, 0));
             CompletableFuture<RemotingFrame> poll = consumer.pull(address, 0, end);
+            // This consumer has no connection to the successor.
+            succeed(newcomer.subscribe(address));
+            succeed(newcomer.pull(address, 0, 0));
+            CompletableFuture<RemotingFrame> newcomersPoll = newcomer.pull(address, 0, end);
             // Its threads take the pulls in order.
+            succeed(newcomer.pull(address, 0, end - 1));
             succeed(consumer.pull(address, 0, end - 1));
             slaves.forEach(slave -> slave.process().freeze());
             long logEnd = killed.commitLog().end();
@@ -70,10 +81,21 @@ class LostCallsIT extends ClusterScenario {
                     "a send reaches the successor",
                     60,
                     () -> await(producer.send(address, 0)).code() == 0);
-            for (RemotingFrame response : List.of(await(open), await(unread))) {
-                assertEquals(SYSTEM_ERROR, response.code());
-                assertTrue(response.remark().startsWith("the message may or may not be stored"), response.remark());
+            RemotingFrame unknown = await(open);
+            assertEquals(SYSTEM_ERROR, unknown.code());
+            assertTrue(unknown.remark().startsWith("the message may or may not be stored"), unknown.remark());
+
+            cluster.await("the newcomer has seen the close", 30, () -> !newcomer.isConnectedTo(address));
+            succeed(newcomer.subscribe(address));
+            assertEquals(PULL_RETRY_IMMEDIATELY, await(newcomersPoll).code());
+
+            try (RemotingClient operator = new RemotingClient(address)) {
+                RemotingFrame rejection = operator.call(UPDATE_BROKER_CONFIG, Map.of(), "brokerPermission=4", 60_000);
+                assertEquals(SERVICE_NOT_AVAILABLE, rejection.code());
+                assertTrue(rejection.remark().contains("the addressed broker has exited"), rejection.remark());
             }
+            succeed(producer.send(address, 0));
+            assertFalse(unread.isDone(), "no record proves that this number went to the killed master");
             succeed(consumer.pull(address, 0, end));
             slaves.forEach(broker -> succeed(bystander.subscribe(broker.address())));
             assertEquals(List.of(), bystander.unexpected());

@@ -6,6 +6,7 @@ import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.jobs.JobScope;
 import io.mqcontroller.agent.rocketmq.consumers.ConsumerRewind;
 import io.mqcontroller.agent.rocketmq.fencing.AcceptanceLimits;
+import io.mqcontroller.agent.rocketmq.fencing.ConfirmedWrites;
 import io.mqcontroller.agent.rocketmq.fencing.Fencing;
 import io.mqcontroller.agent.rocketmq.fencing.MinimumHook;
 import io.mqcontroller.agent.rocketmq.fencing.OwnWrites;
@@ -146,6 +147,7 @@ final class ClientAssembly {
                                 permitted::mayAppend,
                                 fencing.services()::areRunning,
                                 fencing.positions()::reportDrop),
+                        new ConfirmedWrites(messages::putMessage),
                         limits,
                         // The topic first: a sync must not come between the check of the permit and the append.
                         store.tables().topicHook(),
@@ -163,6 +165,9 @@ final class ClientAssembly {
         RequestRouting routing = new RequestRouting(broker, store.tables());
         routing.routeClientRequests(writes, forwarding.router(writes), forwarding.admission(), claims, consumers);
         routing.serveResends(writes);
+        if (config.get(AgentKeys.FAIL_UNCONFIRMED_SENDS)) {
+            routing.failUnconfirmedWrites();
+        }
         routing.holdEarlyReplies(forwarding);
         routing.countPulls(deliveries.pulls());
         routing.admit(forwarding.admission());

@@ -8,6 +8,7 @@ import io.mqcontroller.agent.rocketmq.compat.ClientInternals;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.consumers.ConsumerRewind;
 import io.mqcontroller.agent.rocketmq.fencing.AnswerGate;
+import io.mqcontroller.agent.rocketmq.fencing.ConfirmedWrites;
 import io.mqcontroller.agent.rocketmq.fencing.PermittedProcessor;
 import io.mqcontroller.agent.rocketmq.fencing.PermittedSendProcessor;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
@@ -112,6 +113,11 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
                 throw new IllegalStateException(e);
             }
         }
+    }
+
+    /** Must precede {@link #holdEarlyReplies}, which moves a reply to another thread. */
+    void failUnconfirmedWrites() {
+        replace(RequestKind.OTHER_WRITE.codes(), (local, threads) -> ConfirmedWrites.around(local));
     }
 
     void holdEarlyReplies(ClientForwarding forwarding) {

@@ -1,5 +1,7 @@
 package io.mqcontroller.it.scenario.clients;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
@@ -12,31 +14,26 @@ import io.mqcontroller.it.grpc.GrpcCluster;
 import io.mqcontroller.it.grpc.TopicType;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.process.ManagedProcess;
+import io.mqcontroller.it.remoting.RemotingClient;
+import io.mqcontroller.it.remoting.RemotingFrame;
+import java.io.IOException;
+import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
 /** Checks what real clients see with the recommended settings while a member of the SyncStateSet confirms nothing. */
 @NullMarked
 class UnconfirmedSendsIT {
+    private static final int RECALL_MESSAGE = 370;
     private static final String NEVER_MS = "600000";
     private static final String ERROR = "did not finish it in time (FLUSH_SLAVE_TIMEOUT)";
 
     @Test
     void everyKindOfSendFailsAlsoThroughAProxy() {
-        TestCluster.Builder builder = TestCluster.of("unconfirmed")
-                .recommended()
-                .brokers(2)
-                .controllers(1)
-                // RocketMQ's status must precede the request's deadline, and the slave must stay a member.
-                .brokerKey("slaveTimeout", "500")
-                .brokerKey("producerTimeoutMillis", "")
-                .brokerKey("syncFlushTimeout", "20000")
-                .brokerKey("haMaxTimeSlaveNotCatchup", NEVER_MS)
-                .brokerKey("haHousekeepingInterval", NEVER_MS)
-                .brokerKey("controllerHeartBeatTimeoutMills", NEVER_MS)
-                .brokerKey("brokerCompanion", "false");
-        try (GrpcCluster proxied = new GrpcCluster(builder, 1)) {
+        try (GrpcCluster proxied = new GrpcCluster(withPatientMaster("unconfirmed"), 1)) {
             TestCluster cluster = proxied.cluster();
             cluster.brokers().forEach(broker -> broker.use(BrokerKind.WITH_AGENT));
             proxied.start();
@@ -79,6 +76,56 @@ class UnconfirmedSendsIT {
                 proxied.awaitMoreSends(1);
             }
         }
+    }
+
+    @Test
+    void aRecallFailsToo() throws IOException {
+        try (TestCluster cluster = withPatientMaster("unconfirmed-recall")
+                        .brokerKey("recallMessageEnable", "true")
+                        .start();
+                RemotingClient producer = new RemotingClient(cluster.master().address())) {
+            // Every broker has a topic with the name of its cluster.
+            String handle = String.join(
+                    " ",
+                    "v1",
+                    Broker.CLUSTER,
+                    cluster.groupName(),
+                    "" + (System.currentTimeMillis() + 3_600_000),
+                    "id");
+            Map<String, String> recall = Map.of(
+                    "producerGroup",
+                    "g",
+                    "topic",
+                    Broker.CLUSTER,
+                    "recallHandle",
+                    Base64.getUrlEncoder().encodeToString(handle.getBytes(UTF_8)));
+            Callable<RemotingFrame> call = () -> producer.call(RECALL_MESSAGE, recall, "", 60_000);
+            cluster.await("a recall succeeds", 60, call, response -> response.code() == 0);
+            Broker master = cluster.master();
+            cluster.brokers().stream()
+                    .filter(broker -> broker != master)
+                    .forEach(slave -> slave.process().freeze());
+
+            RemotingFrame response = producer.call(RECALL_MESSAGE, recall, "", 60_000);
+
+            assertEquals(1, response.code());
+            assertTrue(response.remark().contains("FLUSH_SLAVE_TIMEOUT"), response.remark());
+        }
+    }
+
+    private static TestCluster.Builder withPatientMaster(String name) {
+        return TestCluster.of(name)
+                .recommended()
+                .brokers(2)
+                .controllers(1)
+                // RocketMQ's status must precede the request's deadline, and the slave must stay a member.
+                .brokerKey("slaveTimeout", "500")
+                .brokerKey("producerTimeoutMillis", "")
+                .brokerKey("syncFlushTimeout", "20000")
+                .brokerKey("haMaxTimeSlaveNotCatchup", NEVER_MS)
+                .brokerKey("haHousekeepingInterval", NEVER_MS)
+                .brokerKey("controllerHeartBeatTimeoutMills", NEVER_MS)
+                .brokerKey("brokerCompanion", "false");
     }
 
     private static List<String> round(TestCluster cluster, ManagedProcess client) {

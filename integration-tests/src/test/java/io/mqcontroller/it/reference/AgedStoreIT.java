@@ -68,7 +68,7 @@ class AgedStoreIT {
                             .isEnough())
                     .toList();
             assertEquals(List.of(), Send.failed(judged));
-            Judgement.conclude(trials, checker.violations(), application.sends());
+            Judgement.conclude(trials, checker.violations(), application.sends(), application.deliveries());
         }
     }
 

@@ -7,11 +7,14 @@ import io.mqcontroller.it.application.EventRunner;
 import io.mqcontroller.it.application.ReferenceEvent;
 import io.mqcontroller.it.check.Headroom;
 import io.mqcontroller.it.delivery.Check;
+import io.mqcontroller.it.delivery.ConsumerKind;
+import io.mqcontroller.it.delivery.Delivery;
 import io.mqcontroller.it.delivery.EventWindow;
 import io.mqcontroller.it.delivery.MessageKind;
 import io.mqcontroller.it.delivery.Violation;
 import io.mqcontroller.it.history.Send;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,6 +22,9 @@ import java.util.stream.Collectors;
 
 /** Fails a run for the violations that its events do not permit, and aborts it if an event began on a saturated machine. */
 final class Judgement {
+
+    /** A consumer that gets a request later than this before its timeout has no time for the reply. */
+    private static final long REPLY_MS = 1_000;
 
     private Judgement() {}
 
@@ -35,14 +41,16 @@ final class Judgement {
     }
 
     /** Must be a test's last check, because an abort would skip later ones. */
-    static void conclude(List<Trial> trials, List<Violation> violations, List<Send> sends) {
-        assertEquals(List.of(), failures(trials, violations, sends));
+    static void conclude(List<Trial> trials, List<Violation> violations, List<Send> sends, List<Delivery> deliveries) {
+        assertEquals(List.of(), failures(trials, violations, sends, deliveries));
         assumeTrue(trials.stream().allMatch(trial -> trial.headroom().isEnough()), trials::toString);
     }
 
     /** Returns a line for each event and check that has failed. */
-    private static List<String> failures(List<Trial> trials, List<Violation> violations, List<Send> sends) {
+    private static List<String> failures(
+            List<Trial> trials, List<Violation> violations, List<Send> sends, List<Delivery> deliveries) {
         Map<String, Long> outcomeMs = sends.stream().collect(Collectors.toMap(Send::key, Send::endMs));
+        Map<String, Long> lateRequests = lateRequests(outcomeMs, deliveries);
         List<String> failures = new ArrayList<>();
         List<Violation> pending = new ArrayList<>(violations);
         // Starting clients time out and rebalance. Any other violation before the first window, or after the last,
@@ -59,6 +67,10 @@ final class Judgement {
                     .filter(violation -> !trial.event()
                             .permits(
                                     violation, outcomeMs.getOrDefault(violation.key(), Long.MAX_VALUE), trial.window()))
+                    .filter(violation -> violation.check() != Check.FAILED_SEND
+                            || !trial.event()
+                                    .permitsStallUntil(
+                                            lateRequests.getOrDefault(violation.key(), Long.MAX_VALUE), trial.window()))
                     .collect(Collectors.groupingBy(Violation::check, TreeMap::new, Collectors.toList()))
                     .forEach((check, found) -> failures.add("%s at %s: %s, such as %s"
                             .formatted(
@@ -69,6 +81,18 @@ final class Judgement {
             pending.removeIf(violation -> violation.atMs() < endMs);
         }
         return failures;
+    }
+
+    /** Returns when each request reached the replying consumer, if that was too late for a reply. */
+    private static Map<String, Long> lateRequests(Map<String, Long> outcomeMs, List<Delivery> deliveries) {
+        Map<String, Long> firstMs = deliveries.stream()
+                .filter(delivery -> delivery.consumer() == ConsumerKind.PUSH
+                        && MessageKind.of(delivery.key()) == MessageKind.REQUEST)
+                .collect(Collectors.toMap(Delivery::key, Delivery::startMs, Math::min, HashMap::new));
+        firstMs.entrySet()
+                .removeIf(
+                        first -> first.getValue() + REPLY_MS < outcomeMs.getOrDefault(first.getKey(), Long.MAX_VALUE));
+        return firstMs;
     }
 
     /** A send that timed out may have been stored, so its retry repeats the message. */

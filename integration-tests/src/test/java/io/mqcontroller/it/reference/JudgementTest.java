@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.it.application.ReferenceEvent;
 import io.mqcontroller.it.check.Headroom;
 import io.mqcontroller.it.delivery.Check;
+import io.mqcontroller.it.delivery.ConsumerKind;
+import io.mqcontroller.it.delivery.Delivery;
 import io.mqcontroller.it.delivery.EventWindow;
 import io.mqcontroller.it.delivery.Violation;
 import io.mqcontroller.it.history.Send;
@@ -41,6 +43,35 @@ class JudgementTest {
     }
 
     @Test
+    void onlyASendInFlightAtAKillMayWaitForItsTimeout() {
+        concludeKill("SYNC-1", 1_000, 16_000, "RemotingTimeoutException", 0);
+
+        assertThrows(AssertionError.class, () -> concludeKill("SYNC-1", 1_000, 16_000, "MQBrokerException", 0));
+        assertThrows(AssertionError.class, () -> concludeKill("SYNC-1", 1_001, 16_001, "RemotingTimeoutException", 0));
+    }
+
+    @Test
+    void aRequestMayFailOnlyWhileItsConsumerAwaitsTheTimeoutOfAPull() {
+        concludeKill("REQUEST-1", 9_000, 12_000, "RequestTimeoutException", 31_000);
+
+        for (long deliveredMs : List.of(9_100L, 37_000L)) {
+            assertThrows(
+                    AssertionError.class,
+                    () -> concludeKill("REQUEST-1", 9_000, 12_000, "RequestTimeoutException", deliveredMs));
+        }
+        assertThrows(
+                AssertionError.class, () -> concludeKill("SYNC-1", 9_000, 12_000, "RemotingTimeoutException", 31_000));
+    }
+
+    private static void concludeKill(String key, long startMs, long endMs, String error, long deliveredMs) {
+        Judgement.conclude(
+                List.of(new Trial(ReferenceEvent.MASTER_KILLED, IDLE, new EventWindow("killed", 0, 1_000, 40_000))),
+                List.of(new Violation(Check.FAILED_SEND, key, startMs, error)),
+                Send.parse(List.of("SEND " + startMs + " " + endMs + " unknown " + key + " -1 -1 " + error)),
+                List.of(new Delivery(deliveredMs, deliveredMs, ConsumerKind.PUSH, 1, key, "a-0")));
+    }
+
+    @Test
     void aLossOutsideAllWindowsFails() {
         assertTrue(fails(Check.LOST, "SYNC-1", 50));
         assertTrue(fails(Check.LOST, "SYNC-1", 350));
@@ -58,7 +89,9 @@ class JudgementTest {
 
     @Test
     void aSaturatedMachineNeverPasses() {
-        assertThrows(TestAbortedException.class, () -> Judgement.conclude(trials(SATURATED), List.of(), List.of()));
+        assertThrows(
+                TestAbortedException.class,
+                () -> Judgement.conclude(trials(SATURATED), List.of(), List.of(), List.of()));
         assertThrows(
                 TestAbortedException.class, () -> conclude(trials(SATURATED), Check.FAILED_SEND, "SYNC-1", 151, 152));
     }
@@ -95,6 +128,7 @@ class JudgementTest {
         Judgement.conclude(
                 trials,
                 List.of(new Violation(check, key, startMs, "doctored")),
-                Send.parse(List.of("SEND " + startMs + " " + endMs + " unknown " + key + " -1 -1 doctored")));
+                Send.parse(List.of("SEND " + startMs + " " + endMs + " unknown " + key + " -1 -1 doctored")),
+                List.of());
     }
 }

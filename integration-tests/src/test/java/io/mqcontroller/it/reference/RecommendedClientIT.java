@@ -31,7 +31,7 @@ class RecommendedClientIT {
     private static final long STALL_MS = 11_000;
 
     @Test
-    void everyKindOfSendSurvivesAStallAndNoneTimesOutAtAKill() {
+    void everyKindOfSendSurvivesAStallAndTheTimeAfterAKill() {
         List<String> options = new ArrayList<>(ReferenceApplication.HALF_RATE);
         options.addAll(ReferenceApplication.RECOMMENDED_SETTINGS);
         try (ReferenceCluster cluster = ReferenceCluster.startSecured(
@@ -47,7 +47,8 @@ class RecommendedClientIT {
             Report.line("reference application, secured, recommended clients:\n"
                     + EventTable.of(checker.reports(runner.windows())) + trials);
             application.awaitEachKind();
-            // A request also waits for its reply, and an ordered send is not retried after a kill.
+            // A request also waits for its reply, and an ordered send is not retried after a kill. The
+            // judgement covers the sends in flight at the kill, which the master may not have read.
             assertEquals(
                     List.of(),
                     application.sends().stream()
@@ -55,10 +56,10 @@ class RecommendedClientIT {
                             .filter(send -> send.startMs() >= stall.beginMs()
                                     || MessageKind.of(send.key()) != MessageKind.ORDERED)
                             .filter(send ->
-                                    send.startMs() >= trials.get(0).window().beginMs())
+                                    send.startMs() > trials.getFirst().window().struckMs())
                             .map(Send::toString)
                             .toList());
-            Judgement.conclude(trials, checker.violations(), application.sends());
+            Judgement.conclude(trials, checker.violations(), application.sends(), application.deliveries());
         }
     }
 

@@ -66,7 +66,7 @@ class ReferenceApplicationIT {
             Report.line("reference application, secured, " + title + ":\n"
                     + EventTable.of(checker.reports(runner.windows())) + trials);
             application.awaitEachKind();
-            Judgement.conclude(trials, checker.violations(), application.sends());
+            Judgement.conclude(trials, checker.violations(), application.sends(), application.deliveries());
         }
     }
 }

@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
         name = "clean",
         description = {
             "Permanently removes replicas, or with --all the entire group.",
-            "Ids and epochs are never reused. A live master is never removed."
+            "Ids and epochs are never reused. A live master is never removed.",
+            "If fewer than three replicas remain, an unset minInSyncReplicas returns to 1."
         })
 public final class CleanGroupCommand extends SessionCommand {
 

@@ -67,6 +67,8 @@ public final class LargeStore implements Callable<Integer> {
                 .explicitDurability(2)
                 .brokers(2)
                 .controllers(1)
+                // No broker has stored the generated messages, so both replicas look like former slaves.
+                .controllerKey("firstElectionWaitSeconds", "30")
                 .launcherJvms()
                 .brokerKey("mappedFileSizeCommitLog", Integer.toString(AgedStore.LOG_FILE_BYTES))
                 .stores(small -> new AgedStore(

@@ -346,6 +346,8 @@ public final class AgentCore {
                 || request instanceof ControllerRequest.ApplyBrokerId
                 || request instanceof ControllerRequest.Register) {
             registration.onRefused(request, answer);
+        } else if (request instanceof ControllerRequest.ElectMaster) {
+            periodicRequests.onElectionRefused(answer);
         }
     }
 

@@ -7,6 +7,7 @@ package io.mqcontroller.agent.core;
 final class PeriodicRequests implements AgentTask {
     private static final long FIRST_ELECTION_RETRY_MS = 1_000;
     private static final long RESTARTED_WAIT_MS = 1_000;
+    private static final long WARNING_PERIOD_MS = 30_000;
 
     private final SharedState shared;
     private final LeaderSearch search;
@@ -15,6 +16,7 @@ final class PeriodicRequests implements AgentTask {
     private long groupDueMs = Long.MAX_VALUE;
     private long clusterDueMs = Long.MAX_VALUE;
     private long electDueMs = Long.MAX_VALUE;
+    private long warningDueMs = SharedState.NEVER;
 
     PeriodicRequests(SharedState shared, LeaderSearch search, Requests requests, RoleSwitch roles) {
         this.shared = shared;
@@ -28,6 +30,16 @@ final class PeriodicRequests implements AgentTask {
         clusterDueMs = shared.nowMs;
         // The recorded master that restarted is elected anew without being asked for, once it has sent a heartbeat.
         electDueMs = shared.nowMs + (shared.view.master() == shared.brokerId ? RESTARTED_WAIT_MS : 0);
+    }
+
+    /** Logs what a first election waits for, because that may be an operator. */
+    void onElectionRefused(ControllerAnswer.NotDone answer) {
+        if (answer.reason() == ControllerAnswer.Reason.NO_ELIGIBLE_REPLICA
+                && shared.view.masterEpoch() == SharedState.NO_EPOCH
+                && shared.nowMs >= warningDueMs) {
+            warningDueMs = shared.nowMs + WARNING_PERIOD_MS;
+            shared.actions.note(AgentAction.Note.Kind.PROBLEM, "this broker has no role yet: " + answer.message());
+        }
     }
 
     /** Asks for the group soon, because the leader knows something that this agent does not. */

@@ -23,6 +23,7 @@ import io.mqcontroller.agent.rocketmq.fencing.MasterServices;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
 import io.mqcontroller.agent.rocketmq.health.HealthMonitor;
+import io.mqcontroller.agent.rocketmq.log.LastWriterSearch;
 import io.mqcontroller.agent.rocketmq.log.LogExtentWatch;
 import io.mqcontroller.agent.rocketmq.logging.UnfitNotice;
 import io.mqcontroller.agent.rocketmq.peers.LeaseQuestions;
@@ -37,12 +38,15 @@ import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
 import io.mqcontroller.agent.runtime.WorkMonitor;
 import io.mqcontroller.agent.spi.BrokerReplica;
 import io.mqcontroller.agent.spi.Durability;
+import io.mqcontroller.agent.spi.LastWriter;
 import io.mqcontroller.agent.spi.LogExtent;
 import io.mqcontroller.agent.spi.LogPosition;
 import io.mqcontroller.agent.spi.MasterRole;
 import io.mqcontroller.agent.spi.SlaveRole;
 import io.mqcontroller.agent.spi.StoreCondition;
 import io.mqcontroller.agent.tables.SharedLedger;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,6 +92,8 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     private final Optional<BrokerRelease> release = Optional.of(new BrokerRelease(
             RocketMqRelease.running().toString(),
             RocketMqRelease.running().warning().orElse("")));
+
+    private volatile Optional<LastWriter> lastWriter = Optional.empty();
 
     /** The fields from here on belong to the agent's thread. */
     private MessageCount messages = new MessageCount();
@@ -386,6 +392,18 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     @Override
     public Optional<LogExtent> logExtent() {
         return Optional.of(extent.extent());
+    }
+
+    /** To be called when the store has started, and before the first heartbeat. Reads nothing of a log that has epochs. */
+    void findLastWriter(InetSocketAddress ownStoreHost) throws IOException, InterruptedException {
+        if (replication.newestEpoch().isEmpty()) {
+            lastWriter = LastWriterSearch.in(store, ownStoreHost);
+        }
+    }
+
+    @Override
+    public Optional<LastWriter> lastWriter() {
+        return lastWriter;
     }
 
     @Override

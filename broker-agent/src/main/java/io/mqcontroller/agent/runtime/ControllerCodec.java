@@ -217,7 +217,7 @@ public final class ControllerCodec {
                 .setRegisteredMs(heartbeat.registeredMs())
                 .setMasterGone(heartbeat.masterGone())
                 .setKnown(known)
-                .setCandidacy(candidacy())
+                .setCandidacy(candidacy(heartbeat.address()))
                 .build();
     }
 
@@ -370,7 +370,7 @@ public final class ControllerCodec {
                 .build();
     }
 
-    private Candidacy.Builder candidacy() {
+    private Candidacy.Builder candidacy(String ownAddress) {
         // A master that needs no slave accepts writes sooner if it begins alone.
         boolean needsSlaves = replica.durability()
                 .filter(settings -> settings.allAck() && settings.minInSyncReplicas() > 1)
@@ -385,6 +385,9 @@ public final class ControllerCodec {
                         .setDurableOffset(log.durableOffset())
                         .setBacklogOffset(log.backlogOffset())
                         .setTailKept(log.tailKept()));
+        // The controllers know this broker by its registered address, which may be a name.
+        replica.lastWriter()
+                .ifPresent(writer -> candidacy.setLastWriter(writer.isThisBroker() ? ownAddress : writer.address()));
         return candidacy;
     }
 

@@ -215,6 +215,11 @@ public interface BrokerReplica {
         return Optional.empty();
     }
 
+    /** Empty if the broker started with an empty log, or with one that has epochs. From any thread, and without touching the disk. */
+    default Optional<LastWriter> lastWriter() {
+        return Optional.empty();
+    }
+
     /** Whether the store would accept a send; empty if unknown. From any thread, and without touching the disk. */
     default Optional<StoreCondition> storeCondition() {
         return Optional.empty();

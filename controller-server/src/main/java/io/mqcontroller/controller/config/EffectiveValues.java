@@ -36,7 +36,10 @@ final class EffectiveValues {
     SettingValues parsed() {
         SettingValues parsed = SettingValues.DEFAULTS;
         for (Setting<?> setting : Settings.ALL) {
-            parsed = values.containsKey(setting.name()) ? parsed.withText(setting, text(setting.name())) : parsed;
+            // The values include the defaults, of which some are derived from other keys.
+            boolean given = values.containsKey(setting.name())
+                    && !(isDefault(setting) && find(setting).equals(setting.defaultValue()));
+            parsed = given ? parsed.withText(setting, text(setting.name())) : parsed;
         }
         return parsed;
     }
@@ -78,8 +81,11 @@ final class EffectiveValues {
         return text.toString();
     }
 
-    private static String line(String name, String shown) {
-        return (shown.equals(Secrets.NOT_SHOWN) ? "# " : "") + name + "=" + shown;
+    private String line(String name, String shown) {
+        // Written into a file, this default would let a former slave become the first master.
+        boolean staysUnset =
+                name.equals(Settings.FIRST_ELECTION_WAIT_MS.name()) && isDefault(Settings.FIRST_ELECTION_WAIT_MS);
+        return (shown.equals(Secrets.NOT_SHOWN) || staysUnset ? "# " : "") + name + "=" + shown;
     }
 
     /** The same, with each value's origin as a comment behind its line. */

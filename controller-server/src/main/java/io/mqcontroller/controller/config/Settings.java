@@ -217,7 +217,7 @@ public final class Settings {
             "30",
             SAME_ON_ALL,
             "How long a group's first election waits while only one replica has messages from before"
-                    + " controller mode.");
+                    + " controller mode. While this key is unset, former slaves wait for their old master without a limit.");
     public static final Setting<Long> RESTART_ELECTION_WAIT_MS = KEYS.add(
             "restartElectionWaitSeconds",
             ValueType.secondsAsMs(0, 86_400),

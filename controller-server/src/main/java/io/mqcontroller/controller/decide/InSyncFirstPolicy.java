@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 /**
  * Chooses the master among the live {@link Candidates}, which hold every acknowledged message. In the first
  * election of a group every registered live replica is a candidate, since no message was acknowledged under these
- * controllers. Replicas that have resigned and learners are never chosen, unfit ones only without a fit candidate, then
+ * controllers, unless the {@link ConvertedGroup} has a better one. Replicas that have resigned and learners are never chosen, unfit ones only without a fit candidate, then
  * those that lack unconsumed messages only if all do, then unreachable or read-only ones, then drained ones
  * only if all are drained.
  * A drained master stays until it has handed over.
@@ -43,7 +43,8 @@ public final class InSyncFirstPolicy implements ElectionPolicy {
 
     private static Predicate<BrokerId> mayWin(BrokerGroup group, LivenessView live, Ballot ballot) {
         if (!group.everElected()) {
-            return id -> !mayBeLearner(group, live, id);
+            ConvertedGroup converted = new ConvertedGroup(group, live);
+            return id -> !mayBeLearner(group, live, id) && (ballot.designated().isPresent() || converted.mayWin(id));
         }
         Candidates candidates = new Candidates(group, live);
         if (ballot.designated().isPresent()) {

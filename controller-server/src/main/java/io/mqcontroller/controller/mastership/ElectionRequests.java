@@ -128,7 +128,7 @@ public final class ElectionRequests {
         if (why.isEmpty()) {
             carryOut(group, ElectMaster.first(group, viewOf(group), elections.policy()), request);
         } else {
-            elections.lookAgainAt(firstElections().dueMs(group, state), group);
+            firstElections().lookAgainWhenDue(group, state);
             refuse(request, Refusal.NO_ELIGIBLE_REPLICA, why);
         }
     }

@@ -1,6 +1,7 @@
 package io.mqcontroller.controller.mastership;
 
 import io.mqcontroller.controller.config.Settings;
+import io.mqcontroller.controller.decide.ConvertedGroup;
 import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.state.BrokerGroup;
@@ -8,6 +9,7 @@ import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.ReplicaReport;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -18,11 +20,15 @@ import org.slf4j.LoggerFactory;
  * Decides how long the first election of a group waits. The controllers don't know which replica was master before:
  * where replicas bring data, the longest log should win and not the first caller, so the others get time to show up.
  * That time runs only while a replica is heard: brokers may be started long after their controllers.
+ *
+ * <p>Former slaves wait for their old master without a limit, unless {@code firstElectionWaitSeconds} is set.
  */
 public final class FirstElections {
 
     /** For more replicas, if those that are there hold data. Brokers look for the controller every 5 s. */
     public static final long WAIT_MS = 6_000;
+
+    private static final long UNLIMITED = Long.MAX_VALUE;
 
     private static final Logger LOG = LoggerFactory.getLogger(FirstElections.class);
 
@@ -61,14 +67,35 @@ public final class FirstElections {
         }
         long dueMs = Math.max(dueMs(group, state), state.firstElectionSinceMs + WAIT_MS);
         if (clock.nowMs() < dueMs) {
-            timers.at(dueMs, group.key());
+            lookAgainAt(dueMs, group);
             return false;
         }
         return true;
     }
 
+    /** Has the group looked at again when a requested election may be held. */
+    void lookAgainWhenDue(BrokerGroup group, GroupSoftState state) {
+        lookAgainAt(dueMs(group, state), group);
+    }
+
+    private void lookAgainAt(long dueMs, BrokerGroup group) {
+        if (dueMs != UNLIMITED) {
+            timers.at(dueMs, group.key());
+        }
+    }
+
+    private Optional<String> awaitedMaster(BrokerGroup group) {
+        return settings.values().isGiven(Settings.FIRST_ELECTION_WAIT_MS)
+                ? Optional.empty()
+                : new ConvertedGroup(group, liveness.view(group.key(), clock.nowMs())).missingMaster();
+    }
+
     /** When a requested election may be held; in the past if it need not wait. */
-    long dueMs(BrokerGroup group, GroupSoftState state) {
+    private long dueMs(BrokerGroup group, GroupSoftState state) {
+        if (awaitedMaster(group).isPresent()) {
+            begin(group, state);
+            return UNLIMITED;
+        }
         SortedMap<BrokerId, ReplicaReport> holders = holdersOfData(group);
         boolean knowEpochs = holders.values().stream().anyMatch(report -> report.epoch() > 0);
         if (holders.isEmpty() && !missesAdoptedReplica(group) || knowEpochs && unknownReplicas.isAlone(group)) {
@@ -111,22 +138,28 @@ public final class FirstElections {
 
     /** What is waited for, in words for an operator; empty if nothing is. */
     String whyItWaits(BrokerGroup group, GroupSoftState state) {
-        long leftMs = dueMs(group, state) - clock.nowMs();
-        if (leftMs <= 0) {
+        long dueMs = dueMs(group, state);
+        if (dueMs <= clock.nowMs()) {
             return "";
         }
         SortedMap<BrokerId, ReplicaReport> holders = holdersOfData(group);
-        String start = "the first election of " + group.key() + " waits " + leftMs + " ms more for ";
         String known = holders.entrySet().stream()
                 .map(holder -> "the log of replica " + holder.getKey() + " ends at "
                         + holder.getValue().maxOffset())
                 .collect(Collectors.joining(", "));
-        return start
+        String start = "the first election of " + group.key() + " waits ";
+        String logs = known.isEmpty() ? "" : " (" + known + ")";
+        String command = "mqctl group elect " + group.key() + " --to ID";
+        if (dueMs == UNLIMITED) {
+            return start + "for the old master " + awaitedMaster(group).orElseThrow()
+                    + ", because its former slaves may lack acknowledged messages" + logs
+                    + "; start it, or if it is lost or has another address now, run " + command;
+        }
+        return start + (dueMs - clock.nowMs()) + " ms more for "
                 + (holders.size() == 1
                         ? "a second replica with data from before controller mode"
                         : "other replicas with newer data")
-                + (known.isEmpty() ? "" : " (" + known + ")") + "; to decide now: mqctl group elect " + group.key()
-                + " --to ID";
+                + logs + "; to decide now: " + command;
     }
 
     private SortedMap<BrokerId, ReplicaReport> holdersOfData(BrokerGroup group) {

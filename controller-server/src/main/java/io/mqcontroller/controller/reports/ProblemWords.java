@@ -1,6 +1,7 @@
 package io.mqcontroller.controller.reports;
 
 import io.mqcontroller.controller.decide.Candidates;
+import io.mqcontroller.controller.decide.ConvertedGroup;
 import io.mqcontroller.controller.decide.EligibilityReport;
 import io.mqcontroller.controller.decide.RejectedHistory;
 import io.mqcontroller.controller.decide.UncleanPolicy;
@@ -128,7 +129,7 @@ final class ProblemWords {
             case IDENTITY_CONFLICT ->
                 "accepts writes, but a second broker uses the identity of " + ids(mentioned) + " and is rejected";
             case REPLICA_UNFIT -> worksBut() + idsAre(mentioned) + " unfit to become master";
-            case FIRST_ELECTION_WAITS -> "has not had a master yet" + states(mentioned);
+            case FIRST_ELECTION_WAITS -> "has not had a master yet" + states(mentioned) + missingMaster();
             case LOG_DAMAGED -> "has corrupt data in the commit log of " + ids(mentioned);
             case NO_OTHER_IN_SYNC ->
                 "accepts writes, but no replica could take over from master " + master() + states(mentioned);
@@ -136,6 +137,17 @@ final class ProblemWords {
             case REPLICA_DEAD -> worksBut() + idsAre(mentioned) + " down";
             case REPLICA_NOT_IN_SYNC -> worksBut() + idsAre(mentioned) + " out of sync";
         };
+    }
+
+    private Optional<String> oldMaster() {
+        return new ConvertedGroup(group, problem.live()).missingMaster();
+    }
+
+    private String missingMaster() {
+        return oldMaster()
+                .map(address -> "; it waits for its old master " + address
+                        + ", because the former slaves may lack acknowledged messages")
+                .orElse("");
     }
 
     private String formerMembers() {
@@ -257,6 +269,9 @@ final class ProblemWords {
                         ""));
             }
             case FIRST_ELECTION_WAITS -> {
+                oldMaster()
+                        .ifPresent(address -> steps.add(step(
+                                StepKind.START_OLD_MASTER, "Start the old master " + address + " in controller mode.", "", "")));
                 startAgain(steps, dead);
                 mentioned.stream()
                         .filter(problem.live()::isAlive)
@@ -346,7 +361,8 @@ final class ProblemWords {
                 StepKind.REMOVE_REPLICA,
                 "Only if replica " + id + " is lost permanently: remove it, or start an empty broker in its place.",
                 "mqctl group clean " + name + " " + id + " --yes",
-                "Messages that only this replica has are lost. The replica cannot return under the same id.")));
+                "Messages that only this replica has are lost. The replica cannot return under the same id."
+                        + " With fewer than three replicas, an unset minInSyncReplicas returns to 1.")));
     }
 
     private void afterLossOfAll(List<ProblemStep> steps) {

@@ -30,6 +30,7 @@ import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Limits;
 import io.mqcontroller.controller.state.SyncStateSet;
+import io.mqcontroller.proto.config.Addresses;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.AlterSyncStateSetRequest;
 import io.mqcontroller.proto.controller.ApplyBrokerIdRequest;
@@ -221,7 +222,8 @@ public final class AgentRequests {
                 said.getTailKept(),
                 said.getAwaitsLease(),
                 said.getKeepsMembers(),
-                said.getStaysElectable());
+                said.getStaysElectable(),
+                Addresses.isValid(said.getLastWriter()) ? said.getLastWriter() : "");
     }
 
     public BrokerEnded brokerEnded(BrokerEndedRequest request) throws BadRequestException {

@@ -221,7 +221,10 @@ class ConfigLoaderTest {
     void theEffectiveConfigurationCanBeSavedAndReadAgain() throws Exception {
         Loaded loaded = load(ONE_OF_THREE + "httpListenPort=1234\n");
 
-        assertEquals(loaded.config(), load(loaded.live().explained()).config());
+        ControllerConfig again = load(loaded.live().explained()).config();
+        assertEquals(loaded.config().access(), again.access());
+        Settings.ALL.forEach(key -> assertEquals(loaded.config().values().find(key), again.values().find(key), key.name()));
+        assertFalse(again.values().isGiven(Settings.FIRST_ELECTION_WAIT_MS));
     }
 
     @Test
@@ -423,6 +426,15 @@ class ConfigLoaderTest {
         for (String part : expected) {
             assertTrue(e.getMessage().contains(part), () -> part + " is not in: " + e.getMessage());
         }
+    }
+
+    @Test
+    void aWrittenDefaultCanBeToldFromAnUnsetKey() throws Exception {
+        assertFalse(load(ONE_OF_THREE).config().values().isGiven(Settings.FIRST_ELECTION_WAIT_MS));
+        assertTrue(load(ONE_OF_THREE + "firstElectionWaitSeconds = 30")
+                .config()
+                .values()
+                .isGiven(Settings.FIRST_ELECTION_WAIT_MS));
     }
 
     private Loaded load(String text) throws IOException, InvalidConfigException {

@@ -36,6 +36,11 @@ public final class SettingValues {
         return value == null ? setting.defaultValue() : Optional.of(value);
     }
 
+    /** Whether the setting was given a value, even one that equals its default. */
+    public boolean isGiven(Setting<?> setting) {
+        return given.containsKey(setting.name());
+    }
+
     /** For a setting that is required, or has a default. */
     public <T> T get(Setting<T> setting) {
         return find(setting).orElseThrow(() -> new IllegalStateException(setting.name() + " has no value"));

@@ -20,7 +20,7 @@ class UpgradeIT extends PairUpgrade {
         await("the controller is ready", controllers::isReady);
 
         Broker shorter = withAgent("slave");
-        await("it waits for the other one", () -> describe().contains("more for a second replica with data"));
+        await("it waits for the other one", () -> describe().contains("waits for the old master"));
         assertEquals(0, mqctl("group", "elect", GROUP, "--to", "1").exitCode());
         Broker longer = withAgent("master");
         group(view -> view.inSync().equals(Set.of(1L, 2L)));

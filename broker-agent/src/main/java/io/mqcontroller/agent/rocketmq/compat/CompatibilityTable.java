@@ -415,7 +415,9 @@ public final class CompatibilityTable {
                     overrides(ROCKETMQ + "remoting/netty/NettyRequestProcessor", "processRequest rejectRequest"),
                     overrides(ROCKETMQ + "broker/client/ProducerChangeListener", "handle"),
                     overrides(ROCKETMQ + "remoting/pipeline/RequestPipeline", "execute"),
-                    overrides("io/netty/channel/ChannelInboundHandlerAdapter", "channelRead exceptionCaught"),
+                    overrides(
+                            "io/netty/channel/ChannelInboundHandlerAdapter",
+                            "channelRead channelWritabilityChanged exceptionCaught"),
                     overrides("io/netty/channel/ChannelOutboundHandlerAdapter", "write flush close"),
                     overrides("io/netty/resolver/AddressResolverGroup", "newResolver"),
                     overrides("io/netty/resolver/SimpleNameResolver", "doResolve doResolveAll"),

@@ -361,7 +361,7 @@ public final class CompatibilityTable {
                     overrides(ROCKETMQ + HA_CONNECTION, "getSlaveId changeCurrentState"),
                     overrides(
                             ROCKETMQ + HA_CLIENT,
-                            "init connectMaster changeCurrentState run shutdown wakeup waitForRunning"),
+                            "init connectMaster closeMaster changeCurrentState run shutdown wakeup waitForRunning"),
                     overrides(
                             ROCKETMQ + "store/ha/autoswitch/EpochFileCache",
                             "appendEntry initCacheFromFile initCacheFromEntries truncateSuffixByEpoch truncateSuffixByOffset"),

@@ -159,9 +159,17 @@ public final class TlsFiles {
         } catch (DecoderException e) {
             throw new SSLException(e);
         } finally {
-            client.finishAndReleaseAll();
-            server.finishAndReleaseAll();
+            release(client);
+            release(server);
         }
+    }
+
+    /** The removal of the handler frees its engine. A close alone can wait for a timer, which never fires in such a channel. */
+    private static void release(EmbeddedChannel channel) {
+        if (channel.pipeline().first() != null) {
+            channel.pipeline().removeFirst();
+        }
+        channel.finishAndReleaseAll();
     }
 
     /** RocketMQ ignores the files in its test mode. */

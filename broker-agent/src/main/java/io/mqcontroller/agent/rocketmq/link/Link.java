@@ -119,10 +119,13 @@ public final class Link implements Closeable {
         }
     }
 
+    /** Also needed after RocketMQ has closed the socket, to free the TLS engine. For any thread, and may be repeated. */
     @Override
-    public void close() throws IOException {
+    public void close() {
         try (socket) {
             plaintext().close();
+        } catch (IOException e) {
+            // The descriptor is released all the same.
         }
     }
 }

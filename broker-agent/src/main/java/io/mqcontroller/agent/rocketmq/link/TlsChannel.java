@@ -170,7 +170,7 @@ final class TlsChannel extends SocketChannel {
         return bytes;
     }
 
-    /** Frees BoringSSL's memory now. Its finalizer does so for a connection that RocketMQ closes. */
+    /** Frees BoringSSL's memory. Nothing else does: Netty's context keeps the engine, so its finalizer never runs. */
     @Override
     protected void implCloseSelectableChannel() {
         ReferenceCountUtil.release(engine);

@@ -172,6 +172,13 @@ class AgentHaClient extends WakeableHaClient {
         return true;
     }
 
+    /** The closed link stays in place until the next connection, so that no late write leaves in plaintext. */
+    @Override
+    public void closeMaster() {
+        super.closeMaster();
+        encrypted.ifPresent(Link::close);
+    }
+
     @Override
     public int newestKnownEpoch() {
         return Math.max(handshake.lastEpoch(), epochs.lastEpoch());

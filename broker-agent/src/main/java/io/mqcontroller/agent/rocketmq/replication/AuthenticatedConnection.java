@@ -2,8 +2,8 @@ package io.mqcontroller.agent.rocketmq.replication;
 
 import io.mqcontroller.agent.rocketmq.authentication.SlaveHandshake;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
+import io.mqcontroller.agent.rocketmq.link.Link;
 import java.io.IOException;
-import java.nio.channels.SocketChannel;
 import org.apache.rocketmq.store.ha.HAConnectionState;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
@@ -13,17 +13,15 @@ import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
  * and the connection would then acknowledge for another replica.
  */
 final class AuthenticatedConnection extends AutoSwitchHAConnection {
+    private final Link link;
     private final long brokerId;
     private final Runnable transfers;
 
     AuthenticatedConnection(
-            AutoSwitchHAService service,
-            SocketChannel channel,
-            EpochFile epochs,
-            SlaveHandshake accepted,
-            Runnable transfers)
+            AutoSwitchHAService service, Link link, EpochFile epochs, SlaveHandshake accepted, Runnable transfers)
             throws IOException {
-        super(service, channel, epochs);
+        super(service, link.socket(), epochs);
+        this.link = link;
         brokerId = accepted.brokerId();
         this.transfers = transfers;
         StoreInternals.takeHandshake(this, brokerId, accepted.syncFromLastFile(), accepted.learner());
@@ -37,6 +35,11 @@ final class AuthenticatedConnection extends AutoSwitchHAConnection {
             StoreInternals.wakeSender(this);
             transfers.run();
         }
+    }
+
+    /** RocketMQ closes only the socket. */
+    void closeLink() {
+        link.close();
     }
 
     @Override

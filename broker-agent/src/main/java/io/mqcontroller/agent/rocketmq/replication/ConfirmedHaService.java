@@ -221,7 +221,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     }
 
     private void serve(Link link, SlaveHandshake handshake) throws IOException {
-        HAConnection connection = new AuthenticatedConnection(this, link.socket(), epochs, handshake, progressed);
+        HAConnection connection = new AuthenticatedConnection(this, link, epochs, handshake, progressed);
 
         if (Feature.JOINED_FRAMES.isAvailable()) {
             FrameJoiner.addTo(connection);
@@ -478,6 +478,10 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         if (!getDefaultMessageStore().isShutdown()) {
             restoreMembers();
             progressed.run();
+        }
+        // Both threads of a connection come here when they end, whatever has ended them.
+        if (connection instanceof AuthenticatedConnection authenticated) {
+            authenticated.closeLink();
         }
     }
 

@@ -6,6 +6,7 @@ import static io.mqcontroller.proto.config.ReplicationTlsMode.OFF;
 import static io.mqcontroller.proto.config.ReplicationTlsMode.PERMISSIVE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.mqcontroller.agent.core.ReplicaView;
 import io.mqcontroller.agent.core.health.ReplicationEncryption.ToMaster;
@@ -17,16 +18,21 @@ import io.mqcontroller.agent.rocketmq.link.ReplicaCertificates;
 import io.mqcontroller.agent.rocketmq.link.ReplicationTls;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.proto.config.ReplicationTlsMode;
+import io.netty.handler.ssl.ReferenceCountedOpenSslContext;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.SelfSignedCertificate;
+import java.lang.reflect.Field;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.apache.rocketmq.store.ha.HAConnection;
 import org.apache.rocketmq.store.ha.HAConnectionState;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
@@ -44,6 +50,7 @@ class EncryptedReplicationTest extends StoreScenario {
             .toList();
 
     private final List<SelfSignedCertificate> made = new ArrayList<>();
+    private final List<ReplicaCertificates> loaded = new ArrayList<>();
 
     @AfterEach
     void deleteCertificates() {
@@ -63,6 +70,64 @@ class EncryptedReplicationTest extends StoreScenario {
 
         second.lead(2, Set.of(2L));
         assertFollow(second, 2, ToMaster.TLS, first, third);
+    }
+
+    @Test
+    void aClosedConnectionLeavesNoTlsEngineOnEitherSide() throws Exception {
+        SelfSignedCertificate shared = newCertificate();
+        StoreReplica master = replica(2, ENFORCING, shared);
+        StoreReplica slave = replica(3, ENFORCING, shared);
+        assumeTrue(openSslContexts().findAny().isPresent(), "the JDK's engines need no release");
+        master.lead(1, Set.of(2L));
+        assertFollow(master, 1, ToMaster.TLS, slave);
+        assertEquals(2, engines());
+
+        HAConnection first = master.replication().getConnectionList().getFirst();
+        first.close();
+        within("the slave reconnects")
+                .until(() -> master.replication().getConnectionList().stream().anyMatch(next -> !next.equals(first)));
+        within("only the new link has engines").until(() -> engines() == 2);
+
+        slave.lead(2, Set.of(3L));
+        within("no link has an engine").until(() -> engines() == 0);
+    }
+
+    @Test
+    void aRejectedSlaveLeavesNoTlsEngine() throws Exception {
+        StoreReplica master = replica(2, ENFORCING, newCertificate());
+        master.lead(1, Set.of(2L));
+        assertRejected(replica(3, ENFORCING, newCertificate()), master, "trusted CA");
+        within("the failed handshakes have no engines").until(() -> engines() == 0);
+    }
+
+    private Stream<Object> openSslContexts() {
+        return loaded.stream()
+                .flatMap(certificates -> Stream.of("asServer", "asClient")
+                        .map(side -> field(ReplicaCertificates.class, side, certificates)))
+                .filter(ReferenceCountedOpenSslContext.class::isInstance);
+    }
+
+    /** Counts the engines that Netty's contexts keep. The map has moved between Netty's releases. */
+    private int engines() {
+        return openSslContexts()
+                .map(context -> Stream.of(ReferenceCountedOpenSslContext.class.getDeclaredFields())
+                        .filter(field -> field.getName().matches("engines|engineMap"))
+                        .map(field -> field(field.getDeclaringClass(), field.getName(), context))
+                        .findFirst()
+                        .orElseThrow())
+                .map(map -> map instanceof Map ? map : field(map.getClass(), "engines", map))
+                .mapToInt(map -> ((Map<?, ?>) map).size())
+                .sum();
+    }
+
+    private static Object field(Class<?> type, String name, Object owner) {
+        try {
+            Field field = type.getDeclaredField(name);
+            field.setAccessible(true);
+            return field.get(owner);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError(name, e);
+        }
     }
 
     @Test
@@ -142,6 +207,7 @@ class EncryptedReplicationTest extends StoreScenario {
         ReplicaCertificates certificates = id == 1
                 ? new ReplicaCertificates(files, GROUP, SslProvider.JDK)
                 : ReplicaCertificates.load(files, GROUP);
+        loaded.add(certificates);
         StoreReplica replica = new StoreReplica(folder.resolve(Long.toString(id)), id, replicas).open();
         replica.replication()
                 .authenticateBy(new ReplicaAuthenticator(

@@ -12,9 +12,11 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.SequencedSet;
 
 /**
  * Accepts connections at some ports and forwards their bytes to another address, behind a {@link ProxyHeader} that names the client.
@@ -39,15 +41,24 @@ public final class PortForwarder implements AutoCloseable {
     /** The size of a read beyond that bound. Stopping all reads would let a few stuck consumers block every client. */
     static final int SMALL_READ_BYTES = 1024;
 
+    /** Each takes about 2 KiB of the heap, and a small read. */
+    private static final int MAX_CONNECTIONS = 8_192;
+
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
     private final Selector selector;
     private final int maxOwedBytes;
+    private final int maxConnections;
     private final List<ServerSocketChannel> ports = new ArrayList<>();
     private final Queue<Waiting> waiting = new ArrayDeque<>();
+
+    /** The clients that have not begun their first request, oldest first. */
+    private final SequencedSet<End> unstarted = new LinkedHashSet<>();
+
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
     private InetSocketAddress target;
     private long owedBytes;
+    private int connections;
 
     private record Waiting(SocketChannel client, long sinceNanos) {}
 
@@ -65,24 +76,26 @@ public final class PortForwarder implements AutoCloseable {
         long usedNanos = System.nanoTime();
         boolean isClient;
         boolean spokeLast;
+        boolean closed;
 
         End(SocketChannel channel) {
             this.channel = channel;
         }
     }
 
-    private PortForwarder(Selector selector, int maxOwedBytes) {
+    private PortForwarder(Selector selector, int maxOwedBytes, int maxConnections) {
         this.maxOwedBytes = maxOwedBytes;
+        this.maxConnections = maxConnections;
         this.selector = selector;
     }
 
     /** @throws IOException when the port can't be had: another process listens there */
     public static PortForwarder open(InetSocketAddress address) throws IOException {
-        return open(address, MAX_OWED_BYTES);
+        return open(address, MAX_OWED_BYTES, MAX_CONNECTIONS);
     }
 
-    static PortForwarder open(InetSocketAddress address, int maxOwedBytes) throws IOException {
-        PortForwarder forwarder = new PortForwarder(Selector.open(), maxOwedBytes);
+    static PortForwarder open(InetSocketAddress address, int maxOwedBytes, int maxConnections) throws IOException {
+        PortForwarder forwarder = new PortForwarder(Selector.open(), maxOwedBytes, maxConnections);
         try {
             forwarder.listenAt(address);
             return forwarder;
@@ -198,7 +211,9 @@ public final class PortForwarder implements AutoCloseable {
     private void accept(ServerSocketChannel port) {
         try {
             for (SocketChannel client = port.accept(); client != null; client = port.accept()) {
-                if (target == null) {
+                if (!makeRoomForConnection()) {
+                    reset(client);
+                } else if (target == null) {
                     waiting.add(new Waiting(client, System.nanoTime()));
                 } else {
                     connect(client);
@@ -207,6 +222,14 @@ public final class PortForwarder implements AutoCloseable {
         } catch (IOException tooManyFiles) {
             // The client's connection stays in the port's queue, and is taken when others have ended.
         }
+    }
+
+    /** A real client sends a request as soon as it has connected, so connections that only take a place displace each other. */
+    private boolean makeRoomForConnection() {
+        if (connections >= maxConnections && !unstarted.isEmpty()) {
+            abort(unstarted.getFirst());
+        }
+        return connections + waiting.size() < maxConnections;
     }
 
     private void connect(SocketChannel accepted) throws IOException {
@@ -220,7 +243,9 @@ public final class PortForwarder implements AutoCloseable {
         }
         End client = new End(accepted);
         End master = new End(toMaster);
-        client.preamble = ByteBuffer.allocate(0);
+        connections++;
+        unstarted.add(client);
+        client.preamble = NOTHING;
         client.isClient = true;
         client.other = master;
         master.other = client;
@@ -271,10 +296,11 @@ public final class PortForwarder implements AutoCloseable {
         buffer.clear();
         if (from.preamble != null) {
             buffer.put(from.preamble);
-        } else if (owedBytes >= maxOwedBytes) {
-            buffer.limit(SMALL_READ_BYTES);
         }
-        // A PROXY header that fills the buffer would never end.
+        if (owedBytes >= maxOwedBytes) {
+            buffer.limit(Math.max(buffer.position(), SMALL_READ_BYTES));
+        }
+        // A PROXY header that fills the buffer, or the small read beyond the bound, is rejected.
         if (!buffer.hasRemaining() || from.channel.read(buffer) < 0) {
             close(from);
         } else if (from.preamble == null) {
@@ -298,6 +324,7 @@ public final class PortForwarder implements AutoCloseable {
         Optional<ProxyHeader> header =
                 ProxyHeader.forClient((InetSocketAddress) client.channel.getRemoteAddress(), received);
         if (header.isEmpty() || !received.hasRemaining()) {
+            owedBytes += received.limit() - client.preamble.capacity();
             client.preamble = copyOf(received.rewind());
             return;
         }
@@ -305,7 +332,7 @@ public final class PortForwarder implements AutoCloseable {
         if (!requests.hasRemaining() || FirstRequest.isOfAgent(requests)) {
             close(client);
         } else {
-            client.preamble = null;
+            endPreamble(client);
             byte[] encoded = header.get().encode();
             write(
                     client.other,
@@ -313,6 +340,13 @@ public final class PortForwarder implements AutoCloseable {
                             .put(encoded)
                             .put(requests)
                             .flip());
+        }
+    }
+
+    private void endPreamble(End end) {
+        if (unstarted.remove(end)) {
+            owedBytes -= end.preamble.capacity();
+            end.preamble = null;
         }
     }
 
@@ -331,7 +365,7 @@ public final class PortForwarder implements AutoCloseable {
         end.owed = NOTHING;
     }
 
-    /** The heap that is taken by bytes which their receiver does not read yet. */
+    /** The heap that is taken by PROXY headers, and by bytes which their receiver does not read yet. */
     long owedBytes() {
         return owedBytes;
     }
@@ -341,7 +375,10 @@ public final class PortForwarder implements AutoCloseable {
     }
 
     private void close(End end) {
+        connections -= end.closed ? 0 : 1;
         for (End each : new End[] {end, end.other}) {
+            each.closed = true;
+            endPreamble(each);
             release(each);
             try {
                 each.channel.close();

@@ -1,11 +1,13 @@
 package io.mqcontroller.server.port;
 
 import io.mqcontroller.proto.frame.Admitted;
+import io.mqcontroller.proto.frame.InputBuffer;
 import io.mqcontroller.proto.log.LogLimiter;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import java.util.ArrayList;
@@ -17,14 +19,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Bounds the bytes that connections of unauthenticated clients hold together. Over the limit the oldest connections are closed, so a
- * flood displaces itself, and a client that authenticates promptly gets through. Any thread.
+ * Bounds the bytes that a class of connections holds together. Over the limit, the connections that have held theirs longest are closed. So
+ * a flood displaces itself, and a client that authenticates, sends and reads promptly gets through. Any thread.
  */
 public final class ConnectionBudget {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionBudget.class);
 
     /** The objects of a channel and its pipeline, about. */
     static final int BYTES_PER_CONNECTION = 2 << 10;
+
+    /** This much unfinished input is free, so that a heartbeat which arrives in two packets never costs a broker its connection. */
+    static final int FREE_INPUT_BYTES = 1 << 10;
 
     private static final long MAX_BYTES = 32L << 20;
 
@@ -73,6 +78,61 @@ public final class ConnectionBudget {
                 refund(channel, Long.MAX_VALUE);
             }
         });
+    }
+
+    /** From the time when a connection is {@link Admitted}, charges it for its {@link InputBuffer}s and its unsent responses. */
+    void chargeOnceAdmitted(Channel channel) {
+        channel.pipeline().addFirst(new AdmittedConnection());
+    }
+
+    private final class AdmittedConnection extends ChannelInboundHandlerAdapter {
+        private List<InputBuffer> buffers = List.of();
+        private long chargedBytes;
+        private long framesRead;
+
+        @Override
+        public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+            if (event == Admitted.EVENT && buffers.isEmpty()) {
+                buffers = ctx.pipeline().toMap().values().stream()
+                        .filter(InputBuffer.class::isInstance)
+                        .map(InputBuffer.class::cast)
+                        .toList();
+                chargeUnsent(ctx.channel());
+            }
+            ctx.fireUserEventTriggered(event);
+        }
+
+        @Override
+        public void channelReadComplete(ChannelHandlerContext ctx) {
+            ctx.fireChannelReadComplete();
+            long held = 0;
+            long frames = 0;
+            for (InputBuffer buffer : buffers) {
+                held += buffer.heldBytes();
+                frames += buffer.framesRead();
+            }
+            // A busy connection always holds part of a frame. Only the age of that frame counts.
+            if (frames != framesRead) {
+                framesRead = frames;
+                chargeInput(ctx.channel(), 0);
+            }
+            chargeInput(ctx.channel(), held > FREE_INPUT_BYTES ? held : 0);
+        }
+
+        @Override
+        public void handlerRemoved(ChannelHandlerContext ctx) {
+            chargeInput(ctx.channel(), 0);
+        }
+
+        private void chargeInput(Channel channel, long bytes) {
+            long added = bytes - chargedBytes;
+            chargedBytes = bytes;
+            if (added > 0) {
+                charge(channel, added);
+            } else if (added < 0) {
+                refund(channel, -added);
+            }
+        }
     }
 
     /** Charges a connection for the responses that its client has not read yet. However long they are, three of them fit. */

@@ -21,7 +21,7 @@ public final class RpcServer implements AutoCloseable {
     private static final long CLOSE_TIMEOUT_MS = 2_000;
 
     private final ChannelGroup connections = new DefaultChannelGroup("connections", GlobalEventExecutor.INSTANCE, true);
-    private final ConnectionBudget budget = new ConnectionBudget();
+    private final ConnectionBudget unauthenticated = new ConnectionBudget();
     private final Channel listener;
 
     private RpcServer(
@@ -44,7 +44,7 @@ public final class RpcServer implements AutoCloseable {
                     protected void initChannel(Channel channel) {
                         boolean onlyPeers = connections.size() >= settings.maxConnections();
                         connections.add(channel);
-                        budget.chargeUntilAdmitted(channel);
+                        unauthenticated.chargeUntilAdmitted(channel);
                         channel.pipeline().addLast(new PortUnification(protocols, settings, observer, onlyPeers));
                     }
                 })
@@ -78,8 +78,18 @@ public final class RpcServer implements AutoCloseable {
             PortTls tls,
             RpcObserver observer)
             throws IOException {
-        return new RpcServer(
-                settings, acceptor, workers, new PortUnification.Protocols(peers, remoting, agents, tls), observer);
+        // Separate budgets, so that no flood of clients can displace a peer in the middle of a snapshot.
+        ConnectionBudget clients = new ConnectionBudget();
+        PortUnification.Protocols protocols = new PortUnification.Protocols(
+                within(new ConnectionBudget(), peers), within(clients, remoting), within(clients, agents), tls);
+        return new RpcServer(settings, acceptor, workers, protocols, observer);
+    }
+
+    private static ProtocolInstaller within(ConnectionBudget budget, ProtocolInstaller protocol) {
+        return channel -> {
+            budget.chargeOnceAdmitted(channel);
+            protocol.accept(channel);
+        };
     }
 
     /** The address on which it listens, with the actual port. */

@@ -1,6 +1,7 @@
 package io.mqcontroller.server.port;
 
 import io.mqcontroller.proto.frame.Admitted;
+import io.mqcontroller.proto.frame.InputBuffer;
 import io.mqcontroller.server.port.Backpressure.Obstacle;
 import io.mqcontroller.wire.CloseReason;
 import io.mqcontroller.wire.MalformedFrameException;
@@ -29,8 +30,11 @@ import java.util.function.Function;
  * bounds that queue and everything behind it. Requests with long answers count as several: a client that sends many of them and
  * reads nothing would fill the heap.
  */
-public final class ServedConnection<F> extends ChannelInboundHandlerAdapter {
+public final class ServedConnection<F> extends ChannelInboundHandlerAdapter implements InputBuffer {
     private static final int MAX_DETAIL_CHARS = 400;
+
+    /** A buffer that grows with its frame stays below this multiple of the unread bytes. */
+    private static final int MAX_SLACK = 4;
 
     private final FrameParser<F> parser;
     private final FrameHandler<F> handler;
@@ -46,6 +50,7 @@ public final class ServedConnection<F> extends ChannelInboundHandlerAdapter {
     /** Received and not yet parsed; null if there is nothing. */
     private ByteBuf input;
 
+    private long framesRead;
     private int inFlight;
     private boolean trusted;
     private boolean reading;
@@ -154,6 +159,16 @@ public final class ServedConnection<F> extends ChannelInboundHandlerAdapter {
     }
 
     @Override
+    public int heldBytes() {
+        return input == null ? 0 : input.capacity();
+    }
+
+    @Override
+    public long framesRead() {
+        return framesRead;
+    }
+
+    @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         context = ctx;
         gate = new Backpressure(ctx.channel());
@@ -251,6 +266,7 @@ public final class ServedConnection<F> extends ChannelInboundHandlerAdapter {
             pauseFor(Obstacle.THROTTLED, throttleMs);
             return false;
         }
+        framesRead++;
         if (handler.serve(frame) && !trusted) {
             trusted = true;
             cancel(firstRequestDeadline);
@@ -263,6 +279,11 @@ public final class ServedConnection<F> extends ChannelInboundHandlerAdapter {
         if (input != null && !input.isReadable()) {
             input.release();
             input = null;
+        } else if (input != null && input.capacity() / MAX_SLACK > input.readableBytes()) {
+            // One byte behind a long frame would keep all of its memory.
+            ByteBuf large = input;
+            input = context.alloc().buffer(large.readableBytes()).writeBytes(large);
+            large.release();
         } else if (input != null && input.refCnt() == 1) {
             input.discardSomeReadBytes();
         }

@@ -176,7 +176,7 @@ public final class ControllerTls implements PortTls {
             watchFirstHandshake(channel);
         }
         return turn.begun().thenCompose(begun -> accepting()).thenApply(context -> {
-            SslHandler handler = context.newHandler(channel.alloc(), keyWork);
+            SslHandler handler = new MeasuredSslHandler(context.newEngine(channel.alloc()), keyWork);
             handler.handshakeFuture().addListener(ended -> {
                 if (ended.isSuccess()) {
                     hasCompletedHandshake = true;

@@ -13,7 +13,7 @@ import java.util.zip.CRC32C;
  * come. Anything that is not a frame raises one {@link FrameException} in the pipeline and closes the connection; what comes
  * after it is thrown away.
  */
-public final class FrameDecoder extends ByteToMessageDecoder {
+public final class FrameDecoder extends ByteToMessageDecoder implements InputBuffer {
     /** Of connections between controllers: "MQC" and version 1. */
     public static final int PEER_PREFACE = 0x4D51_4301;
 
@@ -30,6 +30,7 @@ public final class FrameDecoder extends ByteToMessageDecoder {
 
     private final PayloadReader payloads;
     private boolean failed;
+    private long framesRead;
 
     /** @param expectedPreface that the connection must begin with, in either direction */
     public FrameDecoder(int expectedPreface) {
@@ -68,6 +69,7 @@ public final class FrameDecoder extends ByteToMessageDecoder {
         try {
             ByteBuf payload = payloads.read(in);
             if (payload != null) {
+                framesRead++;
                 out.add(payload.retain());
             }
         } catch (FrameException broken) {
@@ -76,6 +78,16 @@ public final class FrameDecoder extends ByteToMessageDecoder {
             ctx.fireExceptionCaught(broken);
             ctx.close();
         }
+    }
+
+    @Override
+    public int heldBytes() {
+        return internalBuffer().capacity();
+    }
+
+    @Override
+    public long framesRead() {
+        return framesRead;
     }
 
     static int checksumOf(ByteBuf buffer, int index, int length) {

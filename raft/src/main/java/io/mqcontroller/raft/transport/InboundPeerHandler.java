@@ -97,11 +97,15 @@ final class InboundPeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
             if (frame.getPing().getGraceEnded() && handshake.isAuthenticated()) {
                 security.onGraceEndedByPeer();
             }
-            ctx.write(FrameWriter.frame(
-                    ctx.alloc(),
-                    PeerFrame.newBuilder()
-                            .setPong(Pong.newBuilder().setNumber(frame.getPing().getNumber()))
-                            .build()));
+            // A peer that reads no pongs must not make them pile up.
+            if (ctx.channel().isWritable()) {
+                ctx.write(FrameWriter.frame(
+                        ctx.alloc(),
+                        PeerFrame.newBuilder()
+                                .setPong(Pong.newBuilder()
+                                        .setNumber(frame.getPing().getNumber()))
+                                .build()));
+            }
         } else if (frame.getKindCase() == PeerFrame.KindCase.APPLICATION) {
             receiver.onApplicationMessage(from.get(), MessageCodec.decodeApplication(frame));
         } else {

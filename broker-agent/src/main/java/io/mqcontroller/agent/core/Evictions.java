@@ -228,7 +228,19 @@ final class Evictions {
         boolean immediately = watch.isConnected()
                 ? straggling(slave).isOverdue(observedMs) || late.isOverdue(slave, observedMs)
                 : straggling(slave).lags() || !shared.isAlive(slave);
-        return immediately ? SharedState.NEVER : watch.leaveDueMs(shared.settings);
+        return immediately ? SharedState.NEVER : watch.leaveDueMs(shared.settings, writesWithout(slave));
+    }
+
+    /**
+     * Whether enough other members are up to date. If not, a slave that lacks only metadata stays: sends continue, and changes remain
+     * unconfirmed.
+     */
+    private boolean writesWithout(long slave) {
+        long maxLagMs = shared.settings.get(AgentKeys.MAX_CATCH_UP_MS);
+        long others = comparable(members.stream().filter(id -> id != slave).toList())
+                .filter(watch -> watch.metadataBehindMs(shared.nowMs) < maxLagMs)
+                .count();
+        return others + 1 >= shared.report.minInSyncReplicas();
     }
 
     void onEvicted(long slave) {
@@ -267,7 +279,7 @@ final class Evictions {
         return members.stream()
                 .anyMatch(id -> !watch(id).isConnected()
                         && shared.isAlive(id)
-                        && shared.nowMs < watch(id).leaveDueMs(shared.settings));
+                        && shared.nowMs < watch(id).leaveDueMs(shared.settings, writesWithout(id)));
     }
 
     /** When the slaves must be compared again. */

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.core;
 
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -18,5 +19,15 @@ public record ReplicaView(long brokerId, String address, String haAddress, boole
 
     public ReplicaView(long brokerId, String address, String haAddress, boolean alive, boolean agent) {
         this(brokerId, address, haAddress, alive, agent, "");
+    }
+
+    /** Whether the controllers have recorded this replica without the agent. One that they have not named yet may have it. */
+    public static boolean isUnmodified(long brokerId, List<ReplicaView> replicas) {
+        for (ReplicaView replica : replicas) {
+            if (replica.brokerId == brokerId) {
+                return !replica.agent;
+            }
+        }
+        return false;
     }
 }

@@ -115,12 +115,21 @@ final class SlaveWatch {
         return nowMs - caughtUpMs;
     }
 
-    /** When the slave should leave the set if nothing more is heard of it. */
-    long leaveDueMs(AgentSettings settings) {
+    long metadataBehindMs(long nowMs) {
+        return nowMs - metadataCaughtUpMs;
+    }
+
+    /**
+     * When the slave should leave the set if nothing more is heard of it.
+     *
+     * @param forMetadata whether it also leaves for a change of the metadata that it lacks
+     */
+    long leaveDueMs(AgentSettings settings, boolean forMetadata) {
         if (hasOtherData()) {
             return SharedState.NEVER;
         }
-        long dueMs = Math.min(caughtUpMs, metadataCaughtUpMs) + settings.get(AgentKeys.MAX_CATCH_UP_MS);
+        long dueMs = (forMetadata ? Math.min(caughtUpMs, metadataCaughtUpMs) : caughtUpMs)
+                + settings.get(AgentKeys.MAX_CATCH_UP_MS);
         return isConnected() ? dueMs : Math.min(dueMs, gapSinceMs + AgentSettings.HA_CONNECTION_LOSS_GRACE_MS);
     }
 }

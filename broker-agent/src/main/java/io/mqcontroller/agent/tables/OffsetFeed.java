@@ -63,12 +63,11 @@ public final class OffsetFeed {
     }
 
     /**
-     * @param followsTables see {@link SlaveLedger#onOffsetsRequested}
      * @param reply runs within a step, so it can read the end of the log after the offsets
      * @return fails with an {@link IOException} if the broker is not master by then
      */
-    public <R> CompletableFuture<R> serve(ChangesRequest request, boolean followsTables, Function<Changes, R> reply) {
-        slaves.tell(ledger -> ledger.onOffsetsRequested(request.brokerId(), request.handOver(), followsTables));
+    public <R> CompletableFuture<R> serve(ChangesRequest request, Function<Changes, R> reply) {
+        slaves.tell(ledger -> ledger.onOffsetsRequested(request.brokerId(), request.handOver()));
         long waitMs = request.waitMs() > 0 ? Math.min(MAX_WAIT_MS, Math.max(request.waitMs(), REST * tookMs)) : 0;
         CompletableFuture<R> response = new CompletableFuture<>();
         arrived.add(new Poll<>(request, reply, response, slaves.nowMs() + waitMs));

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -34,14 +35,25 @@ public final class SharedLedger {
     private final Map<Long, CompletableFuture<Outcome>> waiting = new HashMap<>();
     private final AtomicLong reelections = new AtomicLong();
 
+    /** For a group in which every replica has the agent. */
+    public SharedLedger(
+            long firstNumber, Supplier<CommitRule> rule, LongSupplier nowMs, Consumer<String> endsWithholding) {
+        this(firstNumber, slave -> false, rule, nowMs, endsWithholding);
+    }
+
     /**
      * @param firstNumber see {@link SlaveLedger#SlaveLedger}
+     * @param isUnmodified see there too; like {@code rule}, it must take no lock
      * @param rule is read under this object's lock, so it must take none
      * @param endsWithholding gets the cause when {@link #mayWithhold} has become false for the present former members
      */
     public SharedLedger(
-            long firstNumber, Supplier<CommitRule> rule, LongSupplier nowMs, Consumer<String> endsWithholding) {
-        ledger = new SlaveLedger(firstNumber);
+            long firstNumber,
+            LongPredicate isUnmodified,
+            Supplier<CommitRule> rule,
+            LongSupplier nowMs,
+            Consumer<String> endsWithholding) {
+        ledger = new SlaveLedger(firstNumber, isUnmodified);
         this.rule = rule;
         this.nowMs = nowMs;
         this.endsWithholding = endsWithholding;

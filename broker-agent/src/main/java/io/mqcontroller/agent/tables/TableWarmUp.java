@@ -48,8 +48,8 @@ public final class TableWarmUp {
         }
         OffsetFeed offsets = new OffsetFeed(() -> Map.of(NAME, Map.of(0, 1L)), () -> 1, slaves, () -> {});
         slaves.lead();
-        CompletableFuture<OffsetChanges.Page> page = offsets.serve(
-                new ChangesRequest(NAME, NAME, SLAVE_ID, Revision.NONE, 0, 0), true, OffsetFeed.Changes::page);
+        CompletableFuture<OffsetChanges.Page> page =
+                offsets.serve(new ChangesRequest(NAME, NAME, SLAVE_ID, Revision.NONE, 0, 0), OffsetFeed.Changes::page);
         offsets.step();
         ChangesReply.parse(new ChangesReply(page.join(), "", "", 0).toBytes());
         return joined;
@@ -71,6 +71,7 @@ public final class TableWarmUp {
         follower.step();
         feed.step();
         follower.end();
+        slaves.tell(ledger -> ledger.onOffsetsRequested(SLAVE_ID, ledger.handOver()));
         Standing standing = slaves.review(SLAVE_ID, slave, false);
         return standing.mayJoin() && standing.hasHandOver();
     }

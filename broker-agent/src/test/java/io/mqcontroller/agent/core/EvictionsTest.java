@@ -52,6 +52,13 @@ class EvictionsTest {
     }
 
     @Test
+    void slavesThatLackOnlyMetadataStayIfTheMinimumNeedsThem() {
+        assertEquals(ids(1, 2, 3), delayMetadata(60_000, 60_000));
+        agent.minimum = 3;
+        assertEquals(ids(1, 2, 3), delayMetadata(0, 60_000));
+    }
+
+    @Test
     void ofASlaveThatDelaysTheLogAndOneThatDelaysMetadataOneStays() {
         long stalledAt = agent.maxOffset++;
         for (long ms = 0; ms < 1_000; ms += STEP_MS) {

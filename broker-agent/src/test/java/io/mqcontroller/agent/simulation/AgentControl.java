@@ -11,6 +11,7 @@ import io.mqcontroller.agent.core.BrokerReport;
 import io.mqcontroller.agent.core.ControllerAnswer;
 import io.mqcontroller.agent.core.ControllerRequest;
 import io.mqcontroller.agent.core.GroupView;
+import io.mqcontroller.agent.core.ReplicaView;
 import io.mqcontroller.controller.state.Candidacy;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -44,6 +45,10 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
         this.settings = settings;
         agent = new AgentCore(settings);
         interference = simulation.mutant().interference();
+    }
+
+    boolean knowsAsUnmodified(long replica) {
+        return ReplicaView.isUnmodified(replica, agent.replicas());
     }
 
     AgentStatus status() {

@@ -114,7 +114,7 @@ final class MetadataLink
 
     @Override
     public CompletableFuture<TableFollower.Response> entries(EntryProtocol.Request request) {
-        return call(theirs -> theirs.serve(slave, request));
+        return call(theirs -> theirs.serve(request));
     }
 
     @Override

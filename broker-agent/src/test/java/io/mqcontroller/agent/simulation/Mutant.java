@@ -251,10 +251,10 @@ enum Mutant implements Mutation {
             return false;
         }
     },
-    CHANGE_SKIPS_A_KEPT_MEMBER(Scenario.METADATA) {
+    SILENT_SLAVE_PASSES_FOR_UNMODIFIED(Scenario.METADATA) {
         @Override
-        public boolean expectsKeptMembers() {
-            return false;
+        public boolean isUnmodified(boolean recorded, boolean heard) {
+            return !heard;
         }
     },
     JOINS_WITHOUT_A_CONFIRMED_CHANGE(Scenario.METADATA) {

@@ -143,8 +143,9 @@ interface Mutation {
         return true;
     }
 
-    default boolean expectsKeptMembers() {
-        return true;
+    /** @param heard whether the master has received a request for tables from this slave */
+    default boolean isUnmodified(boolean recorded, boolean heard) {
+        return recorded;
     }
 
     /** Whether an administrator is told that a change with this outcome has succeeded. */

@@ -35,7 +35,6 @@ final class Replication {
         final long slaveId;
         final boolean learner;
         final SimNetwork.Link link;
-        long reviewedMs = Long.MAX_VALUE;
         int acked = -1;
         int sent = -1;
         boolean open = true;
@@ -195,9 +194,7 @@ final class Replication {
         if (!session.open || !broker.hasAgent()) {
             return new SlaveProgress(session.slaveId, session.open, session.acked, session.learner);
         }
-        session.reviewedMs = Math.min(session.reviewedMs, broker.nowMs());
-        Standing standing =
-                broker.metadata().review(session.slave, session.slaveId, session, session.reviewedMs, session.learner);
+        Standing standing = broker.metadata().review(session.slaveId, session, session.learner);
         return new SlaveProgress(
                 session.slaveId,
                 standing.mayJoin(),

@@ -35,6 +35,9 @@ final class ReplicationFaults {
     /** The wait in which the controllers would find hung slaves dead, an election, and a join. */
     private static final long REPLACEMENT_MS = 9_000;
 
+    /** Longer than {@code haMaxTimeSlaveNotCatchup}. */
+    private static final long CLOSED_PORT_MS = 18_000;
+
     /** When the sends of a default client fail. */
     private static final long SEND_DEADLINE_MS = 2_500;
 
@@ -47,6 +50,8 @@ final class ReplicationFaults {
         SLAVE_IS_PARTITIONED,
         SLAVE_IS_KILLED,
         SLAVE_LACKS_METADATA,
+        SLAVE_RETURNS_WITHOUT_THE_CLIENT_PORT,
+        BOTH_SLAVES_LOSE_THE_CLIENT_PORT,
         SLAVE_HANGS_REPEATEDLY,
         JOINING_SLAVE_HANGS,
         SLAVES_HANG_IN_TURN,
@@ -122,6 +127,8 @@ final class ReplicationFaults {
             case SLAVE_IS_PARTITIONED -> failOneSlave(() -> faults.partition(first, UNTIL_HEALED_US));
             case SLAVE_IS_KILLED -> failOneSlave(first::crash);
             case SLAVE_LACKS_METADATA -> failOneSlave(this::withholdMetadata);
+            case SLAVE_RETURNS_WITHOUT_THE_CLIENT_PORT -> failOneSlave(this::restartWithoutClientPort);
+            case BOTH_SLAVES_LOSE_THE_CLIENT_PORT -> closeClientPort();
             case SLAVE_HANGS_REPEATEDLY -> failOneSlave(this::hangAgainAfterReadmission);
             case JOINING_SLAVE_HANGS -> failOneSlave(this::hangWhileJoining);
             case SLAVES_HANG_IN_TURN -> failSlavesInTurn(second::pause);
@@ -208,6 +215,26 @@ final class ReplicationFaults {
                 throw new MissedDeadline("a slave that delays metadata is still a member");
             }
         });
+    }
+
+    private void restartWithoutClientPort() {
+        master.metadata().drop(first, UNTIL_HEALED_US);
+        first.crash();
+        after(EVICTION_MS, () -> {
+            master.metadata().change("missed");
+            first.start();
+        });
+        after(CLOSED_PORT_MS, () -> {
+            if (isMember(first)) {
+                throw new MissedDeadline("a slave that lacks a confirmed change is a member again");
+            }
+        });
+    }
+
+    private void closeClientPort() {
+        require(new WritesSucceedInTime(master, EVICTION_MS, simulation::virtualMs));
+        slaves.forEach(slave -> master.metadata().drop(slave, CLOSED_PORT_MS * 1_000));
+        master.metadata().change("unconfirmed");
     }
 
     private void hangAgainAfterReadmission() {

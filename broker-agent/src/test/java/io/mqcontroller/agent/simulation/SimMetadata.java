@@ -9,7 +9,6 @@ import io.mqcontroller.agent.tables.Follower;
 import io.mqcontroller.agent.tables.OffsetFeed;
 import io.mqcontroller.agent.tables.OffsetFollower;
 import io.mqcontroller.agent.tables.PendingChange;
-import io.mqcontroller.agent.tables.Revision;
 import io.mqcontroller.agent.tables.SharedLedger;
 import io.mqcontroller.agent.tables.TableFeed;
 import io.mqcontroller.agent.tables.TableFollower;
@@ -35,11 +34,6 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class SimMetadata {
-    /** As the ledger's limits, after which it takes a silent slave for an older agent. */
-    private static final long TABLES_WITHIN_MS = 3_000;
-
-    private static final long OFFSETS_SILENCE_MS = 10_000;
-
     private final SimBroker broker;
     private final Simulation simulation;
     private final Chance chance;
@@ -48,9 +42,8 @@ final class SimMetadata {
     private final SimJob offsetJob;
     private final OffsetFeed offsetFeed;
     private final SortedSet<String> changing = new TreeSet<>();
-    private final SortedSet<Long> unheard = new TreeSet<>();
+    private final SortedSet<Long> heard = new TreeSet<>();
     private final SortedSet<String> dropped = new TreeSet<>();
-    private final SortedMap<String, Long> tablesRequestedMs = new TreeMap<>();
     private final SortedMap<Long, OffsetRequest> offsetRequests = new TreeMap<>();
 
     private @Nullable TableFeed feed;
@@ -59,7 +52,7 @@ final class SimMetadata {
     private long offsetAtHandOver;
     private int promotedEpoch;
 
-    private record OffsetRequest(SimBroker slave, int life, long atMs) {}
+    private record OffsetRequest(SimBroker slave, int life) {}
 
     SimMetadata(SimBroker broker, Chance chance) {
         this.broker = broker;
@@ -68,13 +61,22 @@ final class SimMetadata {
         broker.table().load();
         broker.offsets().load();
         ledger = new SharedLedger(
-                draw(), () -> broker.writes().commitRule(), broker::nowMs, cause -> broker.after(0, broker::onSlaves));
+                draw(),
+                this::isUnmodified,
+                () -> broker.writes().commitRule(),
+                broker::nowMs,
+                cause -> broker.after(0, broker::onSlaves));
         replica = broker.hasAgent() && simulation.replicatesMetadata() ? Optional.of(open()) : Optional.empty();
         offsetJob = new SimJob(broker);
         offsetFeed = new OffsetFeed(broker.offsets()::offsets, this::draw, ledger, offsetJob::wake);
         if (replica.isPresent()) {
             offsetJob.start(() -> new Follower.Pause(offsetFeed.step()));
         }
+    }
+
+    private boolean isUnmodified(long slave) {
+        boolean recorded = !(broker.control() instanceof AgentControl agent) || agent.knowsAsUnmodified(slave);
+        return simulation.mutant().isUnmodified(recorded, heard.contains(slave));
     }
 
     private long draw() {
@@ -108,11 +110,9 @@ final class SimMetadata {
             feed = served;
             feedJob = job;
         }
-        if (simulation.mutant().expectsKeptMembers()) {
-            SortedSet<Long> kept = new TreeSet<>(members);
-            kept.remove(broker.brokerId());
-            ledger.expect(kept);
-        }
+        SortedSet<Long> kept = new TreeSet<>(members);
+        kept.remove(broker.brokerId());
+        ledger.expect(kept);
     }
 
     /** The slave has accepted this master's log, and connects to it. */
@@ -157,17 +157,7 @@ final class SimMetadata {
 
     // ---- the master's decisions
 
-    /** Asks the ledger about a slave whose connection it first saw at that time. */
-    Standing review(SimBroker slave, long id, Object connection, long connectedMs, boolean learner) {
-        Long requestedMs = tablesRequestedMs.get(slave.name);
-        boolean overdue = broker.nowMs() - connectedMs > TABLES_WITHIN_MS;
-        if (requestedMs == null ? overdue || !broker.writes().waitsFor(id) : overdue && requestedMs < connectedMs) {
-            unheard.add(id);
-        }
-        // The ledger keeps that verdict until the slave's next request, also over later connections.
-        if (unheard.contains(id)) {
-            simulation.invariants().onSlaveUnheard(slave);
-        }
+    Standing review(long id, Object connection, boolean learner) {
         return simulation.mutant().standing(ledger.review(id, connection, learner));
     }
 
@@ -183,7 +173,6 @@ final class SimMetadata {
         OffsetRequest last = offsetRequests.get(successor);
         if (last != null
                 && broker.isMaster()
-                && broker.nowMs() - last.atMs() < OFFSETS_SILENCE_MS
                 && last.slave().life() == last.life()
                 && last.slave().isSlave()
                 && last.slave().roleEpoch() == broker.roleEpoch()) {
@@ -218,8 +207,7 @@ final class SimMetadata {
                 .whenComplete((outcome, failure) -> {
                     changing.remove(key);
                     boolean confirmed = failure == null && mutant.confirms(outcome);
-                    // No change waits for a member that passes for an older agent.
-                    boolean promised = confirmed && allAck && unheard.stream().noneMatch(broker.writes()::waitsFor);
+                    boolean promised = confirmed && allAck;
                     simulation.note(broker.name, "responds " + outcome + " for " + key);
                     simulation.count(confirmed ? Counter.CHANGES_CONFIRMED : Counter.CHANGES_UNCONFIRMED);
                     int epoch = broker.roleEpoch();
@@ -251,19 +239,15 @@ final class SimMetadata {
         return dropped.contains(slave.name);
     }
 
-    CompletableFuture<TableFollower.Response> serve(SimBroker slave, EntryProtocol.Request request) {
+    CompletableFuture<TableFollower.Response> serve(EntryProtocol.Request request) {
         if (!broker.hasAgent()) {
             return CompletableFuture.completedFuture(
                     new TableFollower.Response(TableFollower.Service.WHOLE_TABLES, new byte[0]));
         }
-        unheard.remove(request.slaveId());
-        tablesRequestedMs.put(slave.name, broker.nowMs());
+        heard.add(request.slaveId());
         ledger.tell(slaves -> slaves.onTablesFollowed(request.slaveId(), request.followed()));
         if (!broker.isMaster() || feed == null) {
             return notMaster();
-        }
-        if (!request.known().equals(Revision.NONE)) {
-            simulation.invariants().onTableStored(slave);
         }
         return feed.serve(request)
                 .thenApply(page -> new TableFollower.Response(TableFollower.Service.ENTRIES, page.toBytes()));
@@ -276,9 +260,9 @@ final class SimMetadata {
         } else if (!broker.isMaster()) {
             return notMaster();
         }
-        offsetRequests.put(request.brokerId(), new OffsetRequest(slave, life, broker.nowMs()));
+        offsetRequests.put(request.brokerId(), new OffsetRequest(slave, life));
         return offsetFeed.serve(
-                request, true, found -> Optional.of(reading(new ChangesReply(found.page(), "", "", found.handOver()))));
+                request, found -> Optional.of(reading(new ChangesReply(found.page(), "", "", found.handOver()))));
     }
 
     OffsetFollower.Reading<Map<String, Map<Integer, Long>>, SimOffsets.Progress> allOffsets() {

@@ -66,7 +66,7 @@ class OffsetFeedTest {
 
     private CompletableFuture<Long> request(Function<OffsetFeed.Changes, Long> reply) {
         CompletableFuture<Long> response =
-                feed.serve(new ChangesRequest("C", "g", 2, Revision.NONE, 0, WAIT_MS), true, reply);
+                feed.serve(new ChangesRequest("C", "g", 2, Revision.NONE, 0, WAIT_MS), reply);
         feed.step();
         return response;
     }

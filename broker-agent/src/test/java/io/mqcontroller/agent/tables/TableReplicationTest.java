@@ -227,8 +227,7 @@ class TableReplicationTest {
     void aRemovedSlaveIsNotWaitedForAndCannotJoinWithoutTheChange() throws IOException {
         TableFeed master = a.lead();
         b.follow(master);
-        // The third has an older agent, and never asks.
-        members.addAll(Set.of(1L, 2L, 3L));
+        members.addAll(Set.of(1L, 2L));
         a.put("k", "v");
         CompletableFuture<Void> confirmed = master.replicated(List.of("k"));
         master.step();
@@ -240,6 +239,7 @@ class TableReplicationTest {
         master.step();
         assertFalse(review(2).mayJoin() || review(2).hasHandOver());
         b.follow(master);
+        slaves.tell(ledger -> ledger.onOffsetsRequested(2, ledger.handOver()));
         assertTrue(review(2).mayJoin() && review(2).hasHandOver());
     }
 

@@ -13,6 +13,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -27,8 +28,8 @@ import org.jspecify.annotations.NullMarked;
  *   <li><b>Hand-over.</b> A successor is ready when it has the tables and the offsets as they were after the last write.
  * </ul>
  *
- * <p>The first two together keep a confirmed change on every electable replica. No decision waits for what a slave does not replicate;
- * see {@link SlaveReports}.
+ * <p>The first two together keep a confirmed change on every electable replica. No decision waits for an unmodified broker, which
+ * reports nothing. Only the controllers' record makes a slave one: silence may as well be a closed port.
  *
  * <p>A caller first passes the time and the commit rule to {@link #observe}, then reports or asks, and then calls {@link #settle}.
  */
@@ -46,7 +47,7 @@ public final class SlaveLedger {
     /** The number of the hand-over until a master begins its first. */
     public static final long NO_HAND_OVER = 0;
 
-    /** After this time without a request, a broker that does not compare queues may have taken a slave's place. */
+    /** After this time without a request, a slave may have restarted with queues that it does not compare. */
     public static final long QUEUES_SILENCE_MS = 60_000;
 
     /** Covers the time between the permission to join and the slave's appearance in the commit rule. */
@@ -55,6 +56,7 @@ public final class SlaveLedger {
     /** Offsets are replicated asynchronously. A slave that has missed a reset has left the SyncStateSet by then. */
     static final long RESET_IN_DOUBT_MS = 60_000;
 
+    private final LongPredicate isUnmodified;
     private final SortedMap<Long, SlaveReports> slaves = new TreeMap<>();
     private final SortedMap<String, TableProgress> tables = new TreeMap<>();
 
@@ -104,8 +106,12 @@ public final class SlaveLedger {
         }
     }
 
-    /** @param firstNumber positive and random, because a slave may still report a mark or a hand-over of another process */
-    public SlaveLedger(long firstNumber) {
+    /**
+     * @param firstNumber positive and random, because a slave may still report a mark or a hand-over of another process
+     * @param isUnmodified whether the controllers have recorded this replica without the agent; false for one that is not known yet
+     */
+    public SlaveLedger(long firstNumber, LongPredicate isUnmodified) {
+        this.isUnmodified = isUnmodified;
         queueMark = firstNumber;
         firstValidMark = firstNumber;
         lastHandOver = firstNumber;
@@ -152,10 +158,10 @@ public final class SlaveLedger {
         tables.put(table, new TableProgress());
     }
 
-    /** Makes changes wait for the slaves that the election has kept in the SyncStateSet, before they connect. Follows {@link #serve}. */
+    /** Makes deletions wait for the slaves that the election has kept in the SyncStateSet, before they have compared their queues. */
     public void expect(Set<Long> keptSlaves) {
         for (long slave : keptSlaves) {
-            reportsOf(slave).onKept(List.copyOf(tables.keySet()), nowMs);
+            reportsOf(slave).onKept(nowMs);
         }
     }
 
@@ -197,18 +203,17 @@ public final class SlaveLedger {
 
     // ---- the reports of slaves
 
-    /** Counts also before a promotion has finished, so that the slave is never taken for an older agent. */
+    /** No change waits for a table that the slave does not have, such as the users of a broker without authentication. */
     public void onTablesFollowed(long slave, List<String> followed) {
-        reportsOf(slave).onTables(followed, nowMs);
+        reportsOf(slave).onTables(followed);
     }
 
     public void onTableStored(long ofTerm, long slave, String table, long revision) {
         progressOf(ofTerm, table).onStored(slave, revision);
     }
 
-    /** @param followsTables false for an older agent, which copies whole tables and confirms none */
-    public void onOffsetsRequested(long slave, long completeHandOver, boolean followsTables) {
-        reportsOf(slave).onOffsets(completeHandOver, followsTables, nowMs);
+    public void onOffsetsRequested(long slave, long completeHandOver) {
+        reportsOf(slave).onOffsets(completeHandOver);
     }
 
     public void onQueuesCompared(long slave, long mark) {
@@ -227,9 +232,12 @@ public final class SlaveLedger {
      * @param connection its replication connection; a new one is another object
      */
     public Standing review(long slave, Object connection, boolean learner) {
+        if (isUnmodified.test(slave)) {
+            return new Standing(true, true, 0);
+        }
         SlaveReports reports = reportsOf(slave);
         reports.onConnected(connection, nowMs);
-        boolean hasHandOver = handOver == NO_HAND_OVER || !reports.lacksOffsets(handOver, nowMs);
+        boolean hasHandOver = handOver == NO_HAND_OVER || !reports.lacksOffsets(handOver);
         long lagMs = 0;
         for (TableProgress table : followedBy(reports)) {
             hasHandOver &= table.hasHandOver(slave);
@@ -253,6 +261,8 @@ public final class SlaveLedger {
             keepsUp &= table.keepsUp(slave);
             hasPromised &= table.hasPromised(slave);
         }
+        // A group that cannot write without the slave does not wait for changes that were never confirmed.
+        keepsUp |= hasPromised && rule.recorded() < rule.minimum();
         // Even if it lacks a change: under steady changes it would never have the newest. A hung slave must not delay
         // them.
         if (keepsUp) {
@@ -384,7 +394,7 @@ public final class SlaveLedger {
             // Only members: queues follow the log, in which a slave that is about to join may lag for long.
             for (long slave : rule.members()) {
                 SlaveReports reports = reportsOf(slave);
-                if (reports.lacksQueues(mark, isValid(reports.queueMark()), nowMs)) {
+                if (isAgentSlave(slave) && reports.lacksQueues(mark, isValid(reports.queueMark()), nowMs)) {
                     return true;
                 }
             }
@@ -395,8 +405,12 @@ public final class SlaveLedger {
     private SortedSet<Long> awaitedFor(String table) {
         SortedSet<Long> awaited = new TreeSet<>(rule.members());
         awaited.addAll(joiningMs.keySet());
-        awaited.removeIf(slave -> !reportsOf(slave).follows(table));
+        awaited.removeIf(slave -> !isAgentSlave(slave) || !reportsOf(slave).follows(table));
         return awaited;
+    }
+
+    private boolean isAgentSlave(long replica) {
+        return replica != rule.master() && !isUnmodified.test(replica);
     }
 
     private List<TableProgress> followedBy(SlaveReports slave) {

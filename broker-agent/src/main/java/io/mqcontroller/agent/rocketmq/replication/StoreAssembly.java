@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.replication;
 
 import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.core.CommitRule;
+import io.mqcontroller.agent.core.ReplicaView;
 import io.mqcontroller.agent.core.comparison.ByteRange;
 import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.jobs.JobScope;
@@ -76,6 +77,7 @@ public final class StoreAssembly {
         store = StoreInternals.innermost(broker.getMessageStore());
         SharedLedger slaves = new SharedLedger(
                 ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE / 2),
+                this::isUnmodified,
                 this::commitRule,
                 Clock::monotonicMs,
                 this::onEndOfWithholding);
@@ -174,6 +176,10 @@ public final class StoreAssembly {
     private int confirmedMembers() {
         AgentStatus status = host.agent().get().status();
         return status == null ? 0 : status.confirmed().members().size();
+    }
+
+    private boolean isUnmodified(long brokerId) {
+        return ReplicaView.isUnmodified(brokerId, host.agent().get().replicas());
     }
 
     private CommitRule commitRule() {

@@ -7,7 +7,6 @@ import io.mqcontroller.agent.tables.OffsetFeed;
 import io.mqcontroller.agent.tables.SharedLedger;
 import io.netty.channel.ChannelHandlerContext;
 import java.io.IOException;
-import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.broker.BrokerController;
@@ -48,8 +47,7 @@ final class ChangesServer implements NettyRequestProcessor {
         if (!mistake.isEmpty()) {
             return RemotingCommand.createResponseCommand(ResponseCode.SYSTEM_ERROR, mistake);
         }
-        Map<String, String> fields = request.getExtFields();
-        feed.serve(asked, fields != null && fields.containsKey(MasterRequests.FOLLOWS_ENTRIES), this::responseWith)
+        feed.serve(asked, this::responseWith)
                 .exceptionally(failure -> responseTo(failure, asked.brokerId()))
                 .thenAccept(response -> {
                     response.setOpaque(request.getOpaque());

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /** Sends a slave's requests for broker metadata to its master. No method blocks. */
 @NullMarked
 record MasterRequests(Peers peers, GroupIdentity group, String address) {
-    /** Marks the requests of an agent that replicates tables by entries. */
-    static final String FOLLOWS_ENTRIES = "followsEntries";
+    /** A master of release 0.7.0 confirms changes without a slave whose requests lack this field. */
+    private static final String FOLLOWS_ENTRIES = "followsEntries";
 
     /** Longer than a response waits for a change. */
     static final long TIMEOUT_MS = 5_000;

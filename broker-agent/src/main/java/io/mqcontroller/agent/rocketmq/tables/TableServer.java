@@ -26,7 +26,6 @@ record TableServer(List<ReplicatedTable> tables, SharedLedger slaves, BooleanSup
             return RemotingCommand.createResponseCommand(
                     ResponseCode.SYSTEM_ERROR, "not a request for table entries: " + e);
         }
-        // Also before the promotion, so that this slave is never taken for an older agent.
         slaves.tell(ledger -> ledger.onTablesFollowed(request.slaveId(), request.followed()));
         if (!leads.getAsBoolean()) {
             return RemotingCommand.createResponseCommand(ResponseCode.SYSTEM_ERROR, "this broker is not master");

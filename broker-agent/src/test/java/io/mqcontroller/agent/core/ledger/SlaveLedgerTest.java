@@ -8,6 +8,7 @@ import io.mqcontroller.agent.core.CommitRule;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +18,8 @@ class SlaveLedgerTest {
     private static final String TABLE = "topics";
     private static final long WITHIN_MS = 4_500;
 
-    private final SlaveLedger ledger = new SlaveLedger(1_000);
+    private final Set<Long> unmodified = new TreeSet<>();
+    private final SlaveLedger ledger = new SlaveLedger(1_000, unmodified::contains);
     private CommitRule rule = new CommitRule(1, Set.of(1L, 2L), 2, 1);
     private long nowMs;
 
@@ -161,14 +163,29 @@ class SlaveLedgerTest {
         deleteTopic(1, ledger.nextQueueMark());
         assertSettled();
 
-        pass(SlaveReports.TABLES_WITHIN_MS + 1);
+        pass(WITHIN_MS - 1);
         ledger.review(2, "third", false);
+        assertSettled();
+
+        unmodified.add(2L);
         assertSettled(Outcome.CONFIRMED);
     }
 
     @Test
-    void nothingWaitsForAnOlderAgentOrForATableThatASlaveLacks() {
-        ledger.onOffsetsRequested(2, SlaveLedger.NO_HAND_OVER, false);
+    void aMemberThatWasNeverHeardIsWaitedForAndLags() {
+        setMembers(false, 1L, 4L);
+        review(4);
+        change(1);
+        assertSettled();
+        pass(WITHIN_MS);
+        assertEquals(WITHIN_MS, review(4).lagMs());
+        assertSettled(Outcome.MEMBER_LAGS);
+    }
+
+    @Test
+    void nothingWaitsForAnUnmodifiedBrokerOrForATableThatASlaveLacks() {
+        unmodified.addAll(Set.of(2L, 4L));
+        ledger.expect(Set.of(4L));
         ledger.onTablesFollowed(3, List.of("users"));
         setMembers(false, 1L, 2L, 3L, 4L);
         deleteTopic(1, ledger.nextQueueMark());
@@ -215,6 +232,28 @@ class SlaveLedgerTest {
     }
 
     @Test
+    void aSilentSlaveJoinsOnlyIfItIsUnmodified() {
+        ledger.observe(nowMs, rule.withMinimum(3));
+        assertFalse(review(4).mayJoin());
+        pass(3_600_000);
+        assertFalse(review(4).mayJoin());
+        unmodified.add(4L);
+        assertTrue(review(4).mayJoin());
+    }
+
+    @Test
+    void aSlaveThatTheMinimumNeedsJoinsWithoutTheUnconfirmedChanges() {
+        ledger.onTableChecked(ledger.term(), TABLE, 1);
+        ledger.onTableChecked(ledger.term(), TABLE, 1);
+        assertFalse(review(3).mayJoin());
+        ledger.observe(nowMs, rule.withMinimum(3));
+        assertTrue(review(3).mayJoin());
+        change(1);
+        store(2, 1);
+        assertSettled();
+    }
+
+    @Test
     void aChangeWaitsForASlaveThatMayJoinUntilThatHasExpired() {
         assertTrue(review(3).mayJoin());
         change(1);
@@ -248,6 +287,7 @@ class SlaveLedgerTest {
     void onlyAMarkOfThisTermEndsTheComparisonOfQueues() {
         long earlier = ledger.queueMark();
         lead();
+        store(4, 0);
         for (long mark : new long[] {SlaveLedger.NO_MARK, earlier, ledger.queueMark() + 1}) {
             ledger.onQueuesCompared(4, mark);
             assertFalse(review(4).mayJoin(), "mark " + mark);
@@ -258,11 +298,14 @@ class SlaveLedgerTest {
 
     @Test
     void aSlaveInALongRebuildStaysOutWhileItsConnectionLasts() {
+        store(4, 0);
         assertTrue(review(4).mayJoin());
         ledger.onQueuesCompared(4, SlaveLedger.NO_MARK);
         pass(10 * SlaveLedger.QUEUES_SILENCE_MS);
         assertFalse(review(4).mayJoin());
-        assertTrue(ledger.review(4, "second", false).mayJoin(), "it may have been downgraded");
+        assertTrue(
+                ledger.review(4, "second", false).mayJoin(),
+                "it may have restarted with queues that it does not compare");
     }
 
     @Test
@@ -282,7 +325,7 @@ class SlaveLedgerTest {
     void aSuccessorNeedsTheTablesAndTheOffsetsOfTheLastHandOver() {
         long first = ledger.beginHandOver();
         long second = ledger.beginHandOver();
-        ledger.onOffsetsRequested(2, second, true);
+        ledger.onOffsetsRequested(2, second);
         ledger.onTableHandedOver(ledger.term(), first, TABLE, 0);
         assertFalse(review(2).hasHandOver());
         ledger.onTableHandedOver(ledger.term(), second, TABLE, 1);
@@ -290,10 +333,11 @@ class SlaveLedgerTest {
         store(2, 1);
         assertTrue(review(2).hasHandOver());
 
-        ledger.onOffsetsRequested(2, first, true);
+        ledger.onOffsetsRequested(2, first);
         assertFalse(review(2).hasHandOver());
-        pass(SlaveReports.OFFSETS_SILENCE_MS + 1);
-        assertTrue(review(2).hasHandOver(), "another release may have taken its place");
-        assertTrue(review(4).hasHandOver(), "it has never asked");
+        pass(3_600_000);
+        assertFalse(review(2).hasHandOver() || review(4).hasHandOver());
+        unmodified.add(2L);
+        assertTrue(review(2).hasHandOver());
     }
 }

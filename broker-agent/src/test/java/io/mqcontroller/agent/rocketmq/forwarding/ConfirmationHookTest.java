@@ -128,6 +128,7 @@ class ConfirmationHookTest implements ConfirmationHook.Broker, Table<String> {
     @ValueSource(ints = {RequestCode.DELETE_TOPIC_IN_BROKER, RequestCode.CLEAN_UNUSED_TOPIC})
     void aDeletionOfQueuesThatASlaveDoesNotFollowIsAnError(int code) {
         addSlave();
+        slaves.tell(ledger -> ledger.onTablesFollowed(2, List.of()));
         assertEquals(ResponseCode.SUCCESS, respond(code, "", ResponseCode.SUCCESS));
         slaves.tell(ledger -> ledger.onQueuesCompared(2, ledger.queueMark()));
         assertEquals(ResponseCode.SYSTEM_ERROR, respond(code, "", ResponseCode.SUCCESS));

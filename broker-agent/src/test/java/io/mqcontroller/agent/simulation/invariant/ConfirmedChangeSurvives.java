@@ -13,8 +13,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * C26: every later master has each change of a table that a master has confirmed with all-ack. Nothing is promised in a group that has had
- * a broker without an agent, or an unclean election. Nor is it for a replica that the master had to take for an older agent, because none of
- * its requests arrived.
+ * a broker without an agent, or an unclean election.
  */
 @NullMarked
 public final class ConfirmedChangeSurvives implements Invariant {
@@ -23,9 +22,6 @@ public final class ConfirmedChangeSurvives implements Invariant {
     private final List<? extends Broker> brokers;
     private final SortedMap<GroupKey, SortedMap<String, Confirmed>> confirmed = new TreeMap<>();
     private final SortedSet<GroupKey> givenUp = new TreeSet<>();
-    private final SortedSet<String> unheard = new TreeSet<>();
-    /** An epoch, because a deposed master can confirm a change after its successors have begun. */
-    private final SortedMap<GroupKey, Integer> promisedFromEpoch = new TreeMap<>();
 
     private final boolean unclean;
 
@@ -50,11 +46,6 @@ public final class ConfirmedChangeSurvives implements Invariant {
     }
 
     @Override
-    public void onSlaveUnheard(Broker slave) {
-        unheard.add(slave.name());
-    }
-
-    @Override
     public void onTableChanged(Broker master, String key) {
         of(master).remove(key);
     }
@@ -70,18 +61,7 @@ public final class ConfirmedChangeSurvives implements Invariant {
     }
 
     @Override
-    public void onTableStored(Broker slave) {
-        if (unheard.contains(slave.name()) && of(slave).values().stream().noneMatch(change -> lacks(slave, change))) {
-            unheard.remove(slave.name());
-        }
-    }
-
-    @Override
     public void onMaster(Broker broker) {
-        if (unheard.remove(broker.name())) {
-            // It may also lack the record of a deletion, and then takes the entry back from a slave.
-            promisedFromEpoch.merge(broker.group(), broker.roleEpoch(), Math::max);
-        }
         check(broker);
     }
 
@@ -95,9 +75,8 @@ public final class ConfirmedChangeSurvives implements Invariant {
         }
     }
 
-    private boolean lacks(Broker broker, Confirmed change) {
-        return change.epoch >= promisedFromEpoch.getOrDefault(broker.group(), 0)
-                && broker.hasEntry(change.key) != change.exists;
+    private static boolean lacks(Broker broker, Confirmed change) {
+        return broker.hasEntry(change.key) != change.exists;
     }
 
     private SortedMap<String, Confirmed> of(Broker broker) {

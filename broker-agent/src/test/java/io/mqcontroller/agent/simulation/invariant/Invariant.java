@@ -80,12 +80,6 @@ public interface Invariant {
     /** An all-ack master tells the administrator that the last change of this entry has succeeded. */
     default void onChangeConfirmed(Broker master, int masterEpoch, String key, boolean exists) {}
 
-    /** A master has received the slave's request for its table, which confirms what the slave has stored. */
-    default void onTableStored(Broker slave) {}
-
-    /** The slave replicates the log, but its master has received no request for tables from it. */
-    default void onSlaveUnheard(Broker slave) {}
-
     /** The slave takes this consumer offset, a position of the log, from its master. */
     default void onOffsetTaken(Broker slave, long offset) {}
 

@@ -162,14 +162,6 @@ public final class Invariants {
         each(rule -> rule.onChangeConfirmed(master, masterEpoch, key, exists));
     }
 
-    public void onTableStored(Broker slave) {
-        each(rule -> rule.onTableStored(slave));
-    }
-
-    public void onSlaveUnheard(Broker slave) {
-        each(rule -> rule.onSlaveUnheard(slave));
-    }
-
     public void onOffsetTaken(Broker slave, long offset) {
         each(rule -> rule.onOffsetTaken(slave, offset));
     }

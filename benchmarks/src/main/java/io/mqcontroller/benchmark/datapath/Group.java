@@ -45,6 +45,10 @@ final class Group implements AutoCloseable {
                 : TestCluster.of(name)
                         .explicitDurability(1)
                         .brokerKey("flushDiskType", stage == Row.Stage.SYNC_FLUSH ? "SYNC_FLUSH" : "ASYNC_FLUSH");
+        if (stage == Row.Stage.MANY_QUEUES) {
+            // Read-ahead in so many files of the default size would fill the memory.
+            settings.brokerKey("mappedFileSizeConsumeQueue", "20480");
+        }
         if (side == Side.ASYNCHRONOUS) {
             settings.asynchronous();
         }

@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 
 /**
  * Lists the rows of the table, in the order in which they run. The third replica joins while the commit log is still short, and
- * the many queues come last on their brokers, because they burden a broker permanently.
+ * the many queues have brokers of their own, because they need smaller files.
  */
 enum Row {
     ALL_ACK(Stage.ASYNC_FLUSH, Workload.BASE),
@@ -18,7 +18,7 @@ enum Row {
     CONSUMER(Stage.ASYNC_FLUSH, Workload.BASE.withConsumer()),
     CONSUMER_1(Stage.ASYNC_FLUSH, Workload.BASE.withConsumer().oneInFlight()),
     BODY_64K(Stage.ASYNC_FLUSH, Workload.BASE.withBodyBytes(64 * 1024)),
-    MANY_QUEUES(Stage.ASYNC_FLUSH, Workload.BASE),
+    MANY_QUEUES(Stage.MANY_QUEUES, Workload.BASE),
     SYNC_FLUSH(Stage.SYNC_FLUSH, Workload.BASE),
     SYNC_FLUSH_1(Stage.SYNC_FLUSH, Workload.BASE.oneInFlight()),
     RECOMMENDED(Stage.RECOMMENDED, Workload.BASE),
@@ -32,6 +32,7 @@ enum Row {
     /** Names the rows that share their brokers. */
     enum Stage {
         ASYNC_FLUSH,
+        MANY_QUEUES,
         SYNC_FLUSH,
         RECOMMENDED,
         TLS,

@@ -79,8 +79,6 @@ final class SteadyRows {
                 switchAllAck(group, row.allAck());
             }
             if (row == Row.MANY_QUEUES) {
-                // Applies to new queues only. Read-ahead in so many files of the default size would fill the memory.
-                group.configure("mappedFileSizeConsumeQueue", "20480");
                 new Sampler(group).prepare(workload);
                 new Sampler(group).fill(workload, workload.queues());
             }

@@ -51,7 +51,7 @@ public sealed interface AgentAction {
 
         void useAckRule(UseAckRule action);
 
-        default void useGroupMinimum(UseGroupMinimum action) {}
+        void useGroupMinimum(UseGroupMinimum action);
 
         void askPeer(AskPeer action);
 

@@ -160,6 +160,11 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
         }
 
         @Override
+        public int minimum() {
+            return broker.minimum();
+        }
+
+        @Override
         public void greeted(boolean leads, String leader) {
             step(new AgentEvent.Greeted(number, leads, leader));
         }
@@ -430,6 +435,14 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
     public void useAckRule(AgentAction.UseAckRule action) {
         broker.writes().use(action.rule());
         broker.after(0, broker.writes()::acknowledge);
+    }
+
+    @Override
+    public void useGroupMinimum(AgentAction.UseGroupMinimum action) {
+        if (simulation.plan().minimumFollowsTheGroup()) {
+            broker.setMinimum(action.minimum());
+            broker.after(0, broker::onSlaves);
+        }
     }
 
     @Override

@@ -39,6 +39,7 @@ class AgentSimulationTest {
         Simulation.of(seed).run();
         staysSafeUnderFrequentSwitchOvers(seed);
         staysSafeWithAMinimum(seed);
+        neverAcknowledgesAloneAfterThreeWereInSync(seed);
         staysSafeWhenPromotionsFail(seed);
         staysSafeOverAGroupsLifecycle(seed);
         keepsConfirmedChangesAndOffsets(seed);
@@ -80,6 +81,13 @@ class AgentSimulationTest {
     @Tag("extended")
     void staysSafeWithAMinimum(long seed) {
         Simulation.of(seed, Scenario.RECOMMENDED).run();
+    }
+
+    @ParameterizedTest(name = "seed {0} with a minimum that follows the group")
+    @MethodSource("firstSeeds")
+    @Tag("extended")
+    void neverAcknowledgesAloneAfterThreeWereInSync(long seed) {
+        Simulation.of(seed, Scenario.UNSET_MINIMUM).run();
     }
 
     @ParameterizedTest(name = "seed {0} with a changing minimum")

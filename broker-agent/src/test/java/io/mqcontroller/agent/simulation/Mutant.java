@@ -79,6 +79,12 @@ enum Mutant implements Mutation {
                     sound.master(), sound.members(), sound.members().size(), sound.minimum());
         }
     },
+    GROUP_MINIMUM_NOT_RECORDED(Scenario.UNSET_MINIMUM) {
+        @Override
+        public boolean recordsGroupMinimum() {
+            return false;
+        }
+    },
     STRAGGLER_STAYS(Scenario.of(ReplicationFaults.Kind.SLAVE_HANGS)) {
         @Override
         public long stragglerMs(long sound) {

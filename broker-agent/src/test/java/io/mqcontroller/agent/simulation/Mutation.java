@@ -89,6 +89,11 @@ interface Mutation {
         return rule.committedOffset(logEnd, confirmations);
     }
 
+    /** Whether the controllers record the minimum of a group, which otherwise lives only in its running brokers. */
+    default boolean recordsGroupMinimum() {
+        return true;
+    }
+
     /** The {@code minInSyncReplicas} by which the agent maintains the SyncStateSet. */
     default int reportedMinimum(int sound) {
         return sound;

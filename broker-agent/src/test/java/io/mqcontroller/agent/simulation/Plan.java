@@ -77,6 +77,9 @@ record Plan(
     /** So much do the margins of leases and promises allow, and no more. */
     private static final long MAX_DRIFT_PPM = 30_000;
 
+    /** As {@code minInSyncReplicas}: the brokers have no value of their own. */
+    static final int UNSET_MINIMUM = 0;
+
     private static final long NO_SNAPSHOTS = Long.MAX_VALUE;
 
     /**
@@ -243,6 +246,15 @@ record Plan(
         return chance.permille(850)
                 ? withMinimum(3, 2, faultEveryMs)
                 : withMinimum(4, chance.oneOf(2, 3), faultEveryMs);
+    }
+
+    /** Leaves the minimum to the group, which mostly has three replicas. */
+    Plan withUnsetMinimum(Chance chance) {
+        return withMinimum(chance.oneOf(2, 3, 3, 3, 4), UNSET_MINIMUM, chance.oneOf(3_000L, 8_000L));
+    }
+
+    boolean minimumFollowsTheGroup() {
+        return minInSyncReplicas == UNSET_MINIMUM;
     }
 
     /** Uses agents, all-ack and otherwise the default settings. Three replicas with a minimum of two are recommended. */

@@ -33,6 +33,9 @@ record Scenario(Function<Chance, Plan> plans, BiConsumer<Simulation, Chance> scr
     static final Scenario CHANGING_MINIMUM =
             new Scenario(chance -> Plan.draw(chance).withMinimum(3, 1, 3_000), Scenario::administer);
 
+    static final Scenario UNSET_MINIMUM =
+            random(chance -> Plan.draw(chance).withUnsetMinimum(chance).withSwitchOversEvery(4_000));
+
     private static void administer(Simulation simulation, Chance chance) {
         int minimum = simulation.isHealed() ? 1 : chance.oneOf(1, 2, 2, 3);
         for (SimBroker broker : simulation.brokers()) {

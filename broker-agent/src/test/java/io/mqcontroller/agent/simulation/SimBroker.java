@@ -120,6 +120,9 @@ final class SimBroker extends SimProcess implements Broker {
         writes = new Writes(this, log, replication);
         heldSends = new HeldSends(this);
         metadata = new SimMetadata(this, simulation.chanceOfMetadata());
+        if (simulation.plan().minimumFollowsTheGroup()) {
+            minimum = 1;
+        }
         role = Role.NONE;
         leading = false;
         roleEpoch = 0;

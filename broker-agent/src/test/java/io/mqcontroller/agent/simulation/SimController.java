@@ -94,6 +94,11 @@ final class SimController extends SimProcess
             return Candidacy.UNKNOWN;
         }
 
+        /** The {@code minInSyncReplicas} that the broker enforces. */
+        default int minimum() {
+            return 1;
+        }
+
         void greeted(boolean leads, String leader);
 
         void answered(long request, ControllerAnswer answer);
@@ -305,6 +310,10 @@ final class SimController extends SimProcess
 
     @Override
     public boolean allKnow(String capability) {
+        if (capability.equals(ControllerCore.KNOWS_GROUP_MINIMUM)) {
+            // Brokers with their own value ignore the record, which would only shift the random delays of recorded seeds.
+            return simulation.plan().minimumFollowsTheGroup() && simulation.mutant().recordsGroupMinimum();
+        }
         return marksAreKnown || !capability.equals(ControllerCore.KNOWS_LOG_MARKS);
     }
 

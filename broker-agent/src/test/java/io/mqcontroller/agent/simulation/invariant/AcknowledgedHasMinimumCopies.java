@@ -23,6 +23,9 @@ public final class AcknowledgedHasMinimumCopies implements Invariant {
     /** A confirmation may outlive its copy after a machine has lost the end of its log. */
     private final Set<GroupKey> withLostLogs = new HashSet<>();
 
+    private final Set<GroupKey> hadThreeInSync = new HashSet<>();
+
+    /** @param minimum 0: it follows the group */
     public AcknowledgedHasMinimumCopies(List<? extends Broker> brokers, int minimum) {
         this.brokers = brokers;
         this.minimum = minimum;
@@ -30,6 +33,9 @@ public final class AcknowledgedHasMinimumCopies implements Invariant {
 
     @Override
     public void onReplayed(String controller, Optional<BrokerGroup> before, BrokerGroup after) {
+        if (after.syncStateSet().members().size() >= 3) {
+            hadThreeInSync.add(after.key());
+        }
         after.syncStateSet()
                 .members()
                 .forEach(id -> recorded.add(new Member(after.key(), after.masterEpoch(), id.value())));
@@ -49,11 +55,12 @@ public final class AcknowledgedHasMinimumCopies implements Invariant {
                         || withLostLogs.contains(master.group()) && acking.contains(broker.brokerId()))
                 .map(Broker::name)
                 .toList();
-        if (rule == AckRule.ALL_IN_SYNC && copies.size() < minimum) {
+        int required = minimum == 0 && hadThreeInSync.contains(master.group()) ? 2 : minimum;
+        if (rule == AckRule.ALL_IN_SYNC && copies.size() < required) {
             throw new InvariantViolation(
                     getClass(),
                     master.name() + " acknowledges message " + message + ", but only the members " + copies
-                            + " have it, and the minimum is " + minimum);
+                            + " have it, and the minimum is " + required);
         }
     }
 }

@@ -98,13 +98,18 @@ public record GroupHealth(BrokerGroup group, Function<BrokerId, HealthFacts> fac
 
     /** Counts also while the group has no master. */
     Optional<Finding> drops() {
+        return drops(Reason.MESSAGES_DELETED, HealthFacts.Deliveries::deleted)
+                .or(() -> drops(Reason.MESSAGES_DROPPED, HealthFacts.Deliveries::dropped));
+    }
+
+    private Optional<Finding> drops(Reason reason, Function<HealthFacts.Deliveries, Optional<String>> kind) {
         List<BrokerId> dropping = replicas()
-                .filter(id -> facts.apply(id).deliveries().dropped().isPresent())
+                .filter(id -> kind.apply(facts.apply(id).deliveries()).isPresent())
                 .toList();
         return dropping.stream()
-                .flatMap(id -> facts.apply(id).deliveries().dropped().stream())
+                .flatMap(id -> kind.apply(facts.apply(id).deliveries()).stream())
                 .findFirst()
-                .map(detail -> new Finding(Reason.MESSAGES_DROPPED, dropping, detail));
+                .map(detail -> new Finding(reason, dropping, detail));
     }
 
     private void addDeliveryProblems(List<Finding> found, BrokerId master) {

@@ -41,10 +41,16 @@ public record HealthFacts(
      * Says what keeps messages from their consumers. Each text is empty if there is no such problem.
      *
      * @param writeOnly whether its {@code brokerPermission} forbids reads
+     * @param deleted the part of the dropped messages that was deleted before it was consumed
      */
     public record Deliveries(
-            boolean writeOnly, Optional<String> pullFailure, Optional<String> overdue, Optional<String> dropped) {
-        static final Deliveries NONE = new Deliveries(false, Optional.empty(), Optional.empty(), Optional.empty());
+            boolean writeOnly,
+            Optional<String> pullFailure,
+            Optional<String> overdue,
+            Optional<String> dropped,
+            Optional<String> deleted) {
+        static final Deliveries NONE =
+                new Deliveries(false, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /**

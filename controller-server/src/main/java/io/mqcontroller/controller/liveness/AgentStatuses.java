@@ -240,7 +240,8 @@ public final class AgentStatuses {
                         ? Optional.of(
                                 "the oldest is a " + GroupDeliveries.mostOverdue(health.getOverdue()) + " message")
                         : Optional.empty(),
-                health.hasDropped() ? Optional.of(health.getDropped().getLast()) : Optional.empty());
+                health.hasDropped() ? Optional.of(health.getDropped().getLast()) : Optional.empty(),
+                Optional.of(health.getDropped().getUnconsumed()).filter(text -> !text.isEmpty()));
     }
 
     private static boolean hasFindings(Said said) {

@@ -77,6 +77,7 @@ final class ProblemSentence {
             case NO_WRITES -> single ? "accepts no writes" : "accept no writes";
             case FAILING_SENDS -> single ? "has failing sends" : "have failing sends";
             case FAILING_DELIVERIES -> single ? "has failing deliveries" : "have failing deliveries";
+            case DELETED_MESSAGES -> single ? "has deleted unconsumed messages" : "have deleted unconsumed messages";
             case DROPPED_MESSAGES ->
                 single ? "has dropped acknowledged messages" : "have dropped acknowledged messages";
             case FAILED_CHECK -> single ? "fails a background check" : "fail a background check";

@@ -107,6 +107,7 @@ final class ProblemWords {
             case FAILOVER_PAUSED -> "has no live master, so it accepts no writes: " + paused();
             case ELECTIONS_PAUSED -> "accepts writes, but would not fail over: " + paused();
             case MESSAGES_LOST -> "has lost messages: " + losses();
+            case MESSAGES_DELETED -> "has deleted unconsumed messages, on " + ids(mentioned);
             case MESSAGES_DROPPED -> "has dropped acknowledged messages, on " + ids(mentioned);
             case PULLS_FAIL -> "rejects most pulls and pops, on its master " + master();
             case DELIVERIES_OVERDUE -> "has overdue deliveries, on its master " + master();
@@ -271,7 +272,10 @@ final class ProblemWords {
             case FIRST_ELECTION_WAITS -> {
                 oldMaster()
                         .ifPresent(address -> steps.add(step(
-                                StepKind.START_OLD_MASTER, "Start the old master " + address + " in controller mode.", "", "")));
+                                StepKind.START_OLD_MASTER,
+                                "Start the old master " + address + " in controller mode.",
+                                "",
+                                "")));
                 startAgain(steps, dead);
                 mentioned.stream()
                         .filter(problem.live()::isAlive)
@@ -335,6 +339,7 @@ final class ProblemWords {
                     NO_ROUTE,
                     PULLS_FAIL,
                     DELIVERIES_OVERDUE,
+                    MESSAGES_DELETED,
                     MESSAGES_DROPPED,
                     CHECK_FAILED -> {
                 // Passes, or the first step says what is in the way.

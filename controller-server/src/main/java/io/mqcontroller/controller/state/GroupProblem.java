@@ -145,6 +145,8 @@ public record GroupProblem(
         NO_WRITES(Severity.CRITICAL, Health.FAILS),
         FAILING_SENDS(Severity.CRITICAL, Health.FAILS),
         FAILING_DELIVERIES(Severity.CRITICAL, Health.FAILS),
+        /** Unlike the other losses, it continues until an operator acts. */
+        DELETED_MESSAGES(Severity.CRITICAL, Health.FAILS),
         LOST_MESSAGES(Severity.CRITICAL, Health.PASSES),
         DROPPED_MESSAGES(Severity.CRITICAL, Health.PASSES),
         NO_FIRST_MASTER(Severity.WARNING, Health.PASSES),
@@ -219,6 +221,8 @@ public record GroupProblem(
         /** Its master has not delivered a timed, delayed or popped message, or checked a transaction, long after that was due. */
         DELIVERIES_OVERDUE(
                 Effect.FAILING_DELIVERIES, State.DEGRADED, Console.STUCK, Check.FAILS, Alert.of("DeliveriesFail")),
+        /** A replica has recently deleted messages that a consumer group had not read. */
+        MESSAGES_DELETED(Effect.DELETED_MESSAGES, State.OK, Console.LOST, Check.BY_REPLICAS, Alert.of("MessagesLost")),
         /** It has an open loss of messages that may have been acknowledged. */
         MESSAGES_LOST(Effect.LOST_MESSAGES, State.OK, Console.LOST, Check.BY_REPLICAS, Alert.of("MessagesLost")),
         /** A replica has recently given up pending messages that were acknowledged. */
@@ -288,7 +292,10 @@ public record GroupProblem(
 
         /** Whether the reason describes the replicas, unlike a loss or a pause. */
         public boolean isOfReplicas() {
-            return this != MESSAGES_LOST && this != MESSAGES_DROPPED && this != ELECTIONS_PAUSED;
+            return this != MESSAGES_DELETED
+                    && this != MESSAGES_LOST
+                    && this != MESSAGES_DROPPED
+                    && this != ELECTIONS_PAUSED;
         }
 
         public Effect effect() {

@@ -150,7 +150,9 @@ public final class GroupReports {
         if (state == State.NO_MASTER && hasLiveMaster(group)) {
             return new Cell("no writes", text(state), Tone.BAD);
         }
-        boolean lost = Loss.recordedIn(group).stream().anyMatch(Loss::isOpen) || has(group, Reason.MESSAGES_DROPPED);
+        boolean lost = Loss.recordedIn(group).stream().anyMatch(Loss::isOpen)
+                || has(group, Reason.MESSAGES_DELETED)
+                || has(group, Reason.MESSAGES_DROPPED);
         return state == State.OK && lost
                 ? new Cell("lost messages", text(state), Tone.BAD)
                 : Cell.of(text(state), tone(state));

@@ -33,7 +33,11 @@ record Sample(long atWallMs, int groupsWithoutMaster, int replicasDead, long lag
     private static int withoutMaster(BrokersReport report) {
         long failing = report.problems().groups().values().stream()
                 .map(problem -> problem.reason().effect())
-                .filter(Set.of(Effect.FAILING_SENDS, Effect.FAILING_DELIVERIES, Effect.DROPPED_MESSAGES)::contains)
+                .filter(Set.of(
+                        Effect.FAILING_SENDS,
+                        Effect.FAILING_DELIVERIES,
+                        Effect.DELETED_MESSAGES,
+                        Effect.DROPPED_MESSAGES)::contains)
                 .count();
         return report.problems().summary().getCritical() - (int) failing;
     }

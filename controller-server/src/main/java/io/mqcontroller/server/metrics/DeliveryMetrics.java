@@ -47,12 +47,12 @@ final class DeliveryMetrics {
         all.addIfPositive(
                 "group.dropped.messages",
                 "",
-                "Pending messages that brokers have given up. The series ends an hour after the last one.",
+                "Pending or unconsumed messages that brokers have given up. The series ends an hour after the last one.",
                 GroupDeliveries::dropped);
         all.addIfPositive(
                 "group.retention.hold",
                 "bytes",
-                "Expired commit log files that are kept for pending messages, on the replica that keeps the most.",
+                "Expired commit log files that are kept for pending or unconsumed messages, on the replica that keeps the most.",
                 group -> group.held().getBytes());
         all.addIfPositive(
                 "group.retention.hold.until",

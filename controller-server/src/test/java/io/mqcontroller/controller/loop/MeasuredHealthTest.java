@@ -288,6 +288,20 @@ class MeasuredHealthTest {
     }
 
     @Test
+    void deletedUnconsumedMessagesFailTheHealthAndNameTheirConsumerGroup() {
+        String deleted = "5 unconsumed messages of the consumer group shop";
+        DroppedMessages.Builder dropped = DroppedMessages.newBuilder()
+                .setCount(6)
+                .setLast("it is unreadable")
+                .setUnconsumed(deleted);
+        report(healthy().setDropped(dropped), one);
+
+        ctl.expect(1, "health", "has deleted unconsumed messages");
+        ctl.expect(0, "group describe g", deleted, "replica 1 has dropped 6 messages", "MessagesLost");
+        ctl.expect(0, "group check g");
+    }
+
+    @Test
     void heldFilesAreShownAndAreNoProblem() {
         HeldFiles.Builder held = HeldFiles.newBuilder()
                 .setCause("a timed message")

@@ -112,6 +112,7 @@ class LayersTest {
                         ".health",
                         ".fencing",
                         ".replication",
+                        ".retention",
                         ".positions",
                         ".transactions",
                         ".pops",

@@ -74,6 +74,9 @@ public enum JobKind implements Executor {
     CHECKPOINT_QUEUES(DISK, 10_000, "the checkpoint of queues"),
     SAMPLE_POSITIONS(DISK, 100, "the record of the services' positions"),
     HOLD_FILES(DISK, 1_000, "the search for pending messages"),
+    FIND_UNCONSUMED(BULK, 1_000, 20, "the search for unconsumed messages"),
+    /** Its steps run on the thread of RocketMQ's cleaner. */
+    RECLAIM_SPACE(DISK, 500, "the deletion of expired files from a full disk"),
     COMPARE_ENTRIES(BULK, 5_000, 20, "the comparison of queue entries"),
     /** Its steps run on RocketMQ's threads for compaction, whose number users configure. */
     COMPACT(BULK, 1_000, "the compaction"),

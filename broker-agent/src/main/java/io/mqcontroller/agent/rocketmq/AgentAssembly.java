@@ -200,6 +200,7 @@ final class AgentAssembly {
         addresses.virtualIp().start();
         losses.start(jobs);
         fencing.positions().start(files, storeJobs);
+        store.retention().start(storeJobs);
         agent.start();
         if (Feature.WARM_UP.isAvailable()) {
             JobKind.WARM_UP.execute(new PromotionWarmUp(

@@ -93,7 +93,8 @@ final class ClientAssembly {
                 config.get(AgentKeys.RELAY_SENDS_AT_STOP_MS),
                 Clock::monotonicMs);
         toClients = new AgentBroker2Client(broker, forwarding::expectsClients);
-        deliveries = new Deliveries(broker, fencing.positions()::retentionHold);
+        deliveries = new Deliveries(broker, store.retention()::heldFiles);
+        store.retention().reportTo(deliveries.drops());
         fencing.positions().onDrop(deliveries.drops()::add);
     }
 

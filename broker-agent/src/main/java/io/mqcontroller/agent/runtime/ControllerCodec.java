@@ -290,6 +290,7 @@ public final class ControllerCodec {
                 .ifPresent(dropped -> message.getDroppedBuilder()
                         .setCount(dropped.count())
                         .setLast(truncated(dropped.last()))
+                        .setUnconsumed(truncated(dropped.unconsumed()))
                         .setLastWallMs(dropped.lastWallMs()));
         deliveries
                 .hold()

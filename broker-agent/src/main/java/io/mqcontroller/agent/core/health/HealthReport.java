@@ -37,11 +37,15 @@ public record HealthReport(
             Optional<Dropped> dropped,
             Optional<Hold> hold) {}
 
-    /** Counts the pending messages that were given up recently, and describes the last one. */
-    public record Dropped(long count, String last, long lastWallMs) {}
+    /**
+     * Counts the messages that were given up recently, and describes the last one.
+     *
+     * @param unconsumed describes those that were deleted before their consumer groups had read them; empty if there are none
+     */
+    public record Dropped(long count, String last, long lastWallMs, String unconsumed) {}
 
     /**
-     * Describes the expired files of the commit log that are kept for pending messages.
+     * Describes the expired files of the commit log that are kept for pending or unconsumed messages.
      *
      * @param untilWallMs 0 if it is not known
      */

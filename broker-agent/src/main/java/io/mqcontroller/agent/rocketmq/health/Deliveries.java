@@ -4,7 +4,7 @@ import io.mqcontroller.agent.core.health.HealthReport;
 import io.mqcontroller.agent.core.health.OverdueAges;
 import io.mqcontroller.agent.core.health.SendWindow;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
-import io.mqcontroller.agent.rocketmq.positions.HeldFiles;
+import io.mqcontroller.agent.rocketmq.retention.HeldFiles;
 import io.mqcontroller.agent.runtime.Clock;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -31,7 +31,7 @@ public final class Backlog {
         /** The next offset to deliver by delay level, which is the id of its queue plus 1. */
         Map<Integer, Long> delayLevels();
 
-        /** From this offset on, the commit log does not expire, because its messages may be pending. */
+        /** From this offset on, the commit log does not expire, because its messages may be pending or unconsumed. */
         long heldFrom();
 
         static Progress of(BrokerController broker, LongSupplier heldFrom) {

@@ -4,7 +4,6 @@ import io.mqcontroller.agent.core.health.Work;
 import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.jobs.JobScope;
 import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
-import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.mqcontroller.agent.rocketmq.positions.Progress.Key;
 import io.mqcontroller.agent.rocketmq.positions.Progress.Kind;
 import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
@@ -36,7 +35,7 @@ public final class ServicePositions implements ReplicatedState {
     private final DefaultMessageStore store;
     private final Optional<TimerMessageStore> timer;
     private final LiveProgress live;
-    private final RetentionHold hold;
+    private final PendingMessages pending;
     private final AtomicLong uncheckedTimerBytes = new AtomicLong();
     private volatile Optional<ProgressRewind> rewind = Optional.empty();
 
@@ -51,10 +50,7 @@ public final class ServicePositions implements ReplicatedState {
         live = new LiveProgress(broker);
         timer = Optional.ofNullable(broker.getTimerMessageStore());
         timer.ifPresent(TimerScheduler::prepare);
-        hold = new RetentionHold(
-                store,
-                broker.getScheduleMessageService(),
-                () -> scheduler.map(TimerScheduler::firstPending).orElse(Pending.NONE));
+        pending = new PendingMessages(broker, store, () -> scheduler);
     }
 
     /** @param listener is told, on any thread, of each acknowledged message that will never be delivered, and why */
@@ -67,9 +63,8 @@ public final class ServicePositions implements ReplicatedState {
         drops.accept(cause);
     }
 
-    /** Empty while no expired file is kept. Does not block. */
-    public Optional<HeldFiles> retentionHold() {
-        return hold.heldFiles();
+    public PendingMessages pending() {
+        return pending;
     }
 
     public void reportTo(WorkMonitor monitor) {
@@ -87,29 +82,11 @@ public final class ServicePositions implements ReplicatedState {
             scheduler = timer.map(loaded -> TimerScheduler.addTo(
                     loaded, uncheckedTimerBytes::set, this::reportDrop, System::currentTimeMillis));
         }
-        ((AgentStoreConfig) store.getMessageStoreConfig()).limitExpiryBy(hold::expirableFiles);
     }
 
     /** To be called when the store has started, and before it has a role. */
     public void start(SyncedCopies files, JobScope jobs) {
         jobs.add(JobKind.SAMPLE_POSITIONS).repeat(startRewind(files)::update);
-        updateHold();
-        jobs.add(JobKind.HOLD_FILES).repeat(this::updateHold);
-    }
-
-    void updateHold() {
-        try {
-            hold.update();
-        } catch (InternalError unreadablePage) {
-            LOG.warn(
-                    "agent: the pending messages cannot be read, so no further file expires; check the disk",
-                    unreadablePage);
-        }
-    }
-
-    /** No pending timed or delayed message lies before this log position. Does not block. */
-    public long heldFrom() {
-        return hold.heldFrom();
     }
 
     ProgressRewind startRewind(SyncedCopies files) {

@@ -55,6 +55,11 @@ final class TimerDelivery extends TimerMessageStore.TimerDequeueGetService {
         }
     });
 
+    /** The deleted messages up to this log position and this slot were reported before their slots were read. */
+    private volatile Reported reported = new Reported(-1, 0);
+
+    private record Reported(long logPosition, long slotMs) {}
+
     private volatile boolean truncated;
     private volatile int largestDueBytes;
     private long releasedAtMs;
@@ -75,6 +80,19 @@ final class TimerDelivery extends TimerMessageStore.TimerDequeueGetService {
 
     int largestDueBytes() {
         return largestDueBytes;
+    }
+
+    /** Notes that the deletion of this message is reported, and returns whether that is new. For one thread, in the order of the log. */
+    boolean markReported(Entry entry) {
+        Reported before = reported;
+        reported = new Reported(
+                Math.max(before.logPosition(), entry.logPosition()), Math.max(before.slotMs(), entry.dueMs()));
+        return entry.logPosition() > before.logPosition();
+    }
+
+    private boolean isReported(TimerRequest entry) {
+        Reported now = reported;
+        return entry.getOffsetPy() <= now.logPosition() && entry.getDelayTime() <= now.slotMs();
     }
 
     /** To be called for each message that is scheduled, also on a slave. */
@@ -254,6 +272,7 @@ final class TimerDelivery extends TimerMessageStore.TimerDequeueGetService {
                     entry.idempotentRelease();
                 } else if (entry.getOffsetPy() < logBegin
                         && !timer.needDelete(entry.getMagic())
+                        && !isReported(entry)
                         && !marks.covers(entry.getOffsetPy(), entry.getDelayTime())) {
                     drops.accept("the file of the timed message at offset " + entry.getOffsetPy() + " was deleted");
                 }

@@ -3,23 +3,28 @@ package io.mqcontroller.agent.rocketmq.positions;
 import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
+import io.mqcontroller.agent.rocketmq.positions.PendingMessages.Oldest;
 import io.mqcontroller.agent.rocketmq.positions.TimerFiles.Entry;
 import io.mqcontroller.agent.rocketmq.tables.TimerLookahead;
 import io.mqcontroller.agent.runtime.Clock;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
+import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.common.message.MessageExtBrokerInner;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.config.BrokerRole;
 import org.apache.rocketmq.store.timer.TimerCheckpoint;
+import org.apache.rocketmq.store.timer.TimerLog;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
 import org.apache.rocketmq.store.timer.TimerRequest;
 
@@ -44,6 +49,11 @@ public final class TimerScheduler {
     private final TimerSlots slots;
     private final MissedRolls missedRolls;
     private final PendingCursor pending;
+
+    /** Stays at the messages that are too long overdue for {@link #pending}. */
+    private final PendingCursor undelivered;
+
+    private final AtomicLong deleted = new AtomicLong();
     private final LongConsumer unchecked;
 
     /** The missed rolls that this master has yet to make up for. */
@@ -84,7 +94,7 @@ public final class TimerScheduler {
 
     private long knownLogPosition;
 
-    private volatile Pending firstPending = Pending.timed(0, 0);
+    private volatile Oldest firstPending = new Oldest(Pending.timed(0, 0), Pending.NONE);
     private long neededFromNanos = System.nanoTime();
 
     private Checkpoint seen = new Checkpoint(0, 0);
@@ -111,6 +121,7 @@ public final class TimerScheduler {
         slots = TimerSlots.of(timer);
         missedRolls = new MissedRolls(queue, files, slots);
         pending = new PendingCursor(files);
+        undelivered = new PendingCursor(files);
         reader = new Reader(timer);
         writer = new Writer(timer);
         delivery = new TimerDelivery(timer, clock, drops);
@@ -224,25 +235,64 @@ public final class TimerScheduler {
         });
     }
 
-    /** No pending message lies before this one in the commit log. Does not block. */
-    Pending firstPending() {
+    /** No pending message lies before these in the commit log. Does not block. */
+    Oldest firstPending() {
         return firstPending;
+    }
+
+    /** Returns how many overdue messages have lost their files since the last call. Does not block. */
+    long takeDeleted() {
+        return deleted.getAndSet(0);
     }
 
     /** Reads the stages in the order in which a message passes them, so that it misses none that moves on meanwhile. */
     private void findNeededFrom() {
         long dispatched = StoreInternals.innermost(queue.store()).getReputFromOffset();
         long unscheduled = queue.logPositionAt(Math.max(queue.begin(), timer.getCommitQueueOffset()));
+        long settledMs = settledUntilMs();
         // The slack leaves time to sync and to replicate a copy before its original is deleted.
-        long passedMs = Math.max(settledUntilMs() - slots.slackMs(), clock.getAsLong() - RetentionHold.MAX_OVERDUE_MS);
-        missedRolls.onReadTime(settledUntilMs(), passedByMasterMs(settledUntilMs()));
-        firstPending = Pending.timed(unscheduled == TimerQueue.NO_ENTRY ? dispatched : unscheduled, 0)
-                .orEarlier(pending.moveTo(passedMs, queue.store().getMinPhyOffset()))
+        long passedMs = settledMs - slots.slackMs();
+        long overdueMs = clock.getAsLong() - PendingMessages.MAX_OVERDUE_MS;
+        long logBegin = queue.store().getMinPhyOffset();
+        missedRolls.onReadTime(settledMs, passedByMasterMs(settledMs));
+        Pending timely = Pending.timed(unscheduled == TimerQueue.NO_ENTRY ? dispatched : unscheduled, 0)
+                .orEarlier(pending.moveTo(Math.max(passedMs, overdueMs), logBegin, entry -> {}))
                 .orEarlier(missedRolls
                         .firstBefore(Long.MAX_VALUE)
                         .map(entry -> Pending.timed(entry.logPosition(), 0))
                         .orElse(Pending.NONE));
+        Pending first = undelivered.moveTo(passedMs, logBegin, entry -> {
+            // Others are reported when their slots are read, but a timer that is stuck may never do that.
+            boolean overdue = entry.dueMs() >= settledMs && entry.dueMs() < overdueMs;
+            if (leading && overdue && !entry.recalls() && delivery.markReported(entry)) {
+                deleted.incrementAndGet();
+            }
+        });
+        firstPending = new Oldest(timely, new Pending(first.logPosition(), "an overdue timed message", 0));
         neededFromNanos = System.nanoTime();
+    }
+
+    /** Reads the undelivered messages for a topic from the commit log, some of them twice. For any thread. */
+    void forEachPending(String topic, Consumer<MessageExt> visitor) {
+        long passedMs = settledUntilMs() - slots.slackMs();
+        long position = Math.max(undelivered.timerLogPosition(), files.begin());
+        long queueEnd = queue.end();
+        for (long next = Math.max(queue.begin(), timer.getCommitQueueOffset());
+                next < queueEnd && !queue.store().isShutdown();
+                next++) {
+            queue.read(next)
+                    .filter(message -> TimerFiles.topicOf(message).equals(topic))
+                    .ifPresent(message -> visitor.accept(message.getMsg()));
+        }
+        int topicHash = timer.hashTopicForMetrics(topic);
+        for (long end = files.end(); position < end && !queue.store().isShutdown(); ) {
+            List<Entry> entries = files.from(position);
+            entries.stream()
+                    .filter(entry -> entry.topicHash() == topicHash && entry.dueMs() >= passedMs)
+                    .flatMap(entry -> queue.readAt(entry.logPosition(), entry.messageBytes()).stream())
+                    .forEach(message -> visitor.accept(message.getMsg()));
+            position = entries.isEmpty() ? end : entries.getLast().timerLogPosition() + TimerLog.UNIT_SIZE;
+        }
     }
 
     /** How many of the messages that the master has scheduled are missing here. Does not block. */
@@ -345,6 +395,7 @@ public final class TimerScheduler {
         missedRolls.continueAt(readMs - slots.slackMs());
         moveTo(new TimerRecovery(timer, queue, files, this::onRecovered, trustedUntil).run(unchecked));
         pending.onTruncation();
+        undelivered.onTruncation();
         // Before the next checkpoint, which would otherwise move back by these slots.
         for (long slotMs = missedRolls.checkedUntilMs(); slotMs <= readMs; slotMs += slots.precisionMs()) {
             missedRolls.checkUntil(slotMs);

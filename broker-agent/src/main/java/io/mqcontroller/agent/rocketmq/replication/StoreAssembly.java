@@ -21,6 +21,7 @@ import io.mqcontroller.agent.rocketmq.peers.Peers;
 import io.mqcontroller.agent.rocketmq.positions.ServicePositions;
 import io.mqcontroller.agent.rocketmq.queues.BrokerQueueHost;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
+import io.mqcontroller.agent.rocketmq.retention.Retention;
 import io.mqcontroller.agent.rocketmq.state.LedgerTerms;
 import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import io.mqcontroller.agent.rocketmq.state.ReplicatedStates;
@@ -28,10 +29,13 @@ import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.runtime.WorkMonitor;
+import io.mqcontroller.agent.spi.SlaveRole;
 import io.mqcontroller.agent.store.SyncedCopies;
 import io.mqcontroller.agent.tables.SharedLedger;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import org.apache.rocketmq.broker.BrokerController;
@@ -48,6 +52,7 @@ public final class StoreAssembly {
     private final BrokerTables tables;
     private final ConfirmedHaService replication;
     private final StoreRoleSwitch roles;
+    private final Retention retention;
     private final StoreHealth health;
     private final DamageReports damageReports;
     private final Optional<LogComparer> comparer;
@@ -96,10 +101,11 @@ public final class StoreAssembly {
         replication.authenticateBy(host.authenticator());
         StoreSetup.apply(store, replication, new BrokerQueueHost(host.peers(), tables), slaves);
         roles = new StoreRoleSwitch(store, replication, host.roleSteps());
-        health = StoreHealth.of(store);
+        retention = new Retention(broker, store, host.positions().pending(), new PlaceInGroup());
+        health = StoreHealth.of(store, retention::isLowOnSpace);
         damageReports = new DamageReports(GroupIdentity.of(broker.getBrokerConfig()), slaves, this::onDamageFound);
         comparer = host.comparedBytesPerSecond() > 0 ? Optional.of(newComparer()) : Optional.empty();
-        extent = new LogExtentWatch(store, Backlog.Progress.of(broker, host.positions()::heldFrom));
+        extent = new LogExtentWatch(store, Backlog.Progress.of(broker, retention::neededFrom));
     }
 
     private LogComparer newComparer() {
@@ -219,6 +225,10 @@ public final class StoreAssembly {
         return roles;
     }
 
+    public Retention retention() {
+        return retention;
+    }
+
     public StoreHealth health() {
         return health;
     }
@@ -234,5 +244,26 @@ public final class StoreAssembly {
 
     public LogExtentWatch extent() {
         return extent;
+    }
+
+    private final class PlaceInGroup implements Retention.Replica {
+        @Override
+        public boolean isMaster() {
+            return StoreAssembly.this.isMaster();
+        }
+
+        /** The agent learns of tables that are behind only with its next probe. */
+        @Override
+        public boolean hasOffsets() {
+            return isMaster() || (hasCaughtUp() && tables.problem().isEmpty());
+        }
+
+        @Override
+        public OptionalLong masterLogBegin() throws IOException, InterruptedException {
+            SlaveRole role = roles.followingWithCommonHistory();
+            return role == null
+                    ? OptionalLong.empty()
+                    : OptionalLong.of(logOf(role.masterAddress()).begin());
+        }
     }
 }

@@ -47,12 +47,17 @@ public final class StoreHealth implements AutoCloseable {
     }
 
     public static StoreHealth of(MessageStore store) {
+        return of(store, () -> false);
+    }
+
+    /** @param lowOnSpace whether the disk counts as nearly full for another reason than the limit of sends */
+    static StoreHealth of(MessageStore store, BooleanSupplier lowOnSpace) {
         StoreReserve reserve = new StoreReserve(store);
         return new StoreHealth(
                 Path.of(store.getMessageStoreConfig().getStorePathRootDir()),
                 store::getRunningFlags,
                 reserve::isReached,
-                reserve::isCloseToLimit,
+                () -> reserve.isCloseToLimit() || lowOnSpace.getAsBoolean(),
                 () -> StoreInternals.failsToCreateLogFile(StoreInternals.innermost(store)));
     }
 

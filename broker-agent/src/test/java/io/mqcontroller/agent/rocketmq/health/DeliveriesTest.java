@@ -297,6 +297,26 @@ class DeliveriesTest extends BrokerScenario {
         assertEquals(Optional.empty(), drops.recent());
     }
 
+    @Test
+    void deletedUnconsumedMessagesAddUpForEachConsumerGroupUntilTheReportEnds() {
+        AtomicLong nowMs = new AtomicLong();
+        DropCounter drops = new DropCounter(nowMs::get);
+        drops.addUnconsumed(Map.of("a", 5L, "b", 7L, "c", 1L), "first");
+        drops.addUnconsumed(Map.of("a", 5L, "d", 2L), "again");
+        drops.add("another kind");
+        assertEquals(21, drops.recent().orElseThrow().count());
+        assertEquals(
+                "10 unconsumed messages of the consumer group a, 7 unconsumed messages of the consumer group b,"
+                        + " 2 unconsumed messages of the consumer group d, and more of others, deleted again",
+                drops.recent().orElseThrow().unconsumed());
+
+        nowMs.addAndGet(HOUR_MS);
+        drops.addUnconsumed(Map.of("b", 1L), "later");
+        assertEquals(
+                "1 unconsumed message of the consumer group b, deleted later",
+                drops.recent().orElseThrow().last());
+    }
+
     private OverdueAges agesAt(long wallMs) {
         deliveries.scan(true, wallMs);
         return deliveries.sample(0, 0).overdue().orElseThrow();

@@ -1,13 +1,15 @@
-package io.mqcontroller.agent.rocketmq.positions;
+package io.mqcontroller.agent.rocketmq.retention;
 
 import static io.mqcontroller.agent.rocketmq.replication.StoreReplica.within;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.rocketmq.log.SavedRanges;
-import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
+import io.mqcontroller.agent.rocketmq.positions.Pending;
+import io.mqcontroller.agent.rocketmq.positions.ServicePositions;
+import java.lang.reflect.Field;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -16,11 +18,8 @@ import java.util.stream.IntStream;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.topic.TopicValidator;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
-import org.apache.rocketmq.store.timer.TimerCheckpoint;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
-import org.apache.rocketmq.store.timer.TimerMetrics;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,29 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Lowers the retention of a running store below the age of its files. The second file holds the pending message. */
 @NullMarked
 @Tag("stores")
-class RetentionHoldTest extends BrokerScenario {
-    private TimerMessageStore timer;
-    private ServicePositions positions;
-    private long fileBytes;
-
-    @BeforeEach
-    void open() throws Exception {
-        store.getMessageStoreConfig().setTimerFlushIntervalMs(60_000);
-        fileBytes = store.getMessageStoreConfig().getMappedFileSizeCommitLog();
-        timer = new TimerMessageStore(
-                store,
-                store.getMessageStoreConfig(),
-                new TimerCheckpoint(),
-                new TimerMetrics(folder.resolve("timermetrics").toString()),
-                null);
-        assertTrue(timer.load());
-        broker.setTimerMessageStore(timer);
-        assertTrue(broker.getScheduleMessageService().load());
-        positions = new ServicePositions(broker, store);
-        positions.onLoaded();
-        timer.start();
-    }
-
+class RetentionHoldTest extends RetentionScenario {
     @ParameterizedTest
     @ValueSource(longs = {0, 1})
     void aTimedMessageKeepsItsFileUntilItIsDelivered(long scheduled) {
@@ -60,13 +37,13 @@ class RetentionHoldTest extends BrokerScenario {
         assertHeld(
                 TimerMessageStore.TIMER_TOPIC,
                 Map.of("TIMER_OUT_MS", Long.toString(dueMs), "REAL_TOPIC", "t", "REAL_QID", "0"));
-        HeldFiles held = positions.retentionHold().orElseThrow();
+        HeldFiles held = retention.heldFiles().orElseThrow();
         assertEquals("a timed message", held.cause());
         assertEquals(2 * fileBytes, held.bytes());
         if (scheduled > 0) {
             within("its time is known")
-                    .until(() -> expire() > 0
-                            && positions.retentionHold().orElseThrow().untilWallMs() == dueMs);
+                    .until(() ->
+                            expire() > 0 && retention.heldFiles().orElseThrow().untilWallMs() == dueMs);
         }
 
         within("the file expires").until(() -> {
@@ -82,10 +59,10 @@ class RetentionHoldTest extends BrokerScenario {
 
         within("the cause is known")
                 .until(() -> expire() > 0
-                        && positions.retentionHold().orElseThrow().cause().equals("a message of delay level 1"));
+                        && retention.heldFiles().orElseThrow().cause().equals("a message of delay level 1"));
         broker.getScheduleMessageService().getOffsetTable().put(1, 1L);
         within("the file expires").until(() -> expire() == 3 * fileBytes);
-        assertEquals(Optional.empty(), positions.retentionHold());
+        assertEquals(Optional.empty(), retention.heldFiles());
     }
 
     @Test
@@ -97,7 +74,11 @@ class RetentionHoldTest extends BrokerScenario {
         age(0, 73);
         timer.shutdown();
         broker.setTimerMessageStore(null);
-        replica.afterLoad(loaded -> new ServicePositions(broker, loaded).onLoaded());
+        replica.afterLoad(loaded -> {
+            ServicePositions started = new ServicePositions(broker, loaded);
+            retentionOf(loaded, started);
+            started.onLoaded();
+        });
 
         replica.restart(false);
 
@@ -107,13 +88,14 @@ class RetentionHoldTest extends BrokerScenario {
     /** A slave gives the files that it has copied the age of its master's. */
     @Test
     void aFileThatAgesSuddenlyStaysWithoutAnUpdateOfTheHold() {
+        store.getMessageStoreConfig().setFileReservedTime(72);
         fillUntil(fileBytes);
         append(TopicValidator.RMQ_SYS_SCHEDULE_TOPIC, Map.of());
         fillUntil(3 * fileBytes);
         IntStream.range(0, 3).forEach(file -> age(file, 73));
         assertEquals(0, clean(), "nothing is known yet");
         IntStream.range(0, 3).forEach(file -> age(file, 0));
-        within("the first file is released").until(() -> expire() == 0 && positions.heldFrom() >= fileBytes);
+        within("the first file is released").until(() -> expire() == 0 && retention.neededFrom() >= fileBytes);
 
         IntStream.range(0, 3).forEach(file -> age(file, 73));
 
@@ -121,13 +103,69 @@ class RetentionHoldTest extends BrokerScenario {
         assertEquals(fileBytes, clean());
     }
 
-    private void age(int file, int hours) {
-        assertTrue(store.getCommitLog()
-                .getMappedFileQueue()
-                .getMappedFiles()
-                .get(file)
-                .getFile()
-                .setLastModified(System.currentTimeMillis() - TimeUnit.HOURS.toMillis(hours)));
+    /** The clock of the slave may also be ahead by that much. */
+    @Test
+    void aTimedMessageThatIsDaysOverdueStaysWhileTheDiskHasRoom() {
+        sendOverdueTimer();
+
+        within("it counts as overdue").until(() -> expire() == 0 && heldFor().equals("an overdue timed message"));
+        fillDiskTo(86);
+        assertEquals(fileBytes, expire());
+    }
+
+    @Test
+    void aMasterWhoseTimerIsStuckReportsTheDeletionOfAnOverdueMessageOnce() throws Exception {
+        stopDequeue(true);
+        sendOverdueTimer();
+        positions.startTimer();
+        within("it counts as overdue").until(() -> expire() == 0 && heldFor().equals("an overdue timed message"));
+        within("the timer leads").until(timer::isShouldRunningDequeue);
+
+        fillDiskTo(86);
+
+        within("it is reported").until(() -> expire() > 0 && !dropped.isEmpty());
+        stopDequeue(false);
+        within("its slot is read").until(() -> timer.getCurrReadTimeMs() > overdueSinceMs + 10_000);
+        expire();
+        assertEquals(List.of("1: an overdue timed message was deleted with its commit log file"), dropped);
+    }
+
+    @Test
+    void aDelayedMessageThatIsDaysOverdueStaysWhileTheDiskHasRoom() {
+        append(TopicValidator.RMQ_SYS_SCHEDULE_TOPIC, Map.of());
+        fillAndAge(3);
+        long inFourDaysMs = System.currentTimeMillis() + TimeUnit.DAYS.toMillis(4);
+
+        within("only a disk with room keeps it")
+                .until(() -> positions.pending().oldest(inFourDaysMs).timely().logPosition() > 0);
+        assertEquals(
+                new Pending(0, "an overdue message of delay level 1", 0),
+                positions.pending().oldest(inFourDaysMs).overdue());
+    }
+
+    @Test
+    void aMessageThatIsNotOverdueStaysAlsoOnAFullDisk() {
+        append(TopicValidator.RMQ_SYS_SCHEDULE_TOPIC, Map.of());
+        fillAndAge(3);
+
+        fillDiskTo(89);
+
+        assertEquals(0, expire());
+    }
+
+    private void sendOverdueTimer() {
+        append(
+                TimerMessageStore.TIMER_TOPIC,
+                Map.of("TIMER_OUT_MS", Long.toString(overdueSinceMs + 5_000), "REAL_TOPIC", "t", "REAL_QID", "0"));
+        timer.getTimerCheckpoint().setMasterTimerQueueOffset(1);
+        fillAndAge(3);
+    }
+
+    /** The key has no setter. */
+    private void stopDequeue(boolean stop) throws ReflectiveOperationException {
+        Field key = MessageStoreConfig.class.getDeclaredField("timerStopDequeue");
+        key.setAccessible(true);
+        key.set(store.getMessageStoreConfig(), stop);
     }
 
     private void assertHeld(String topic, Map<String, String> properties) {
@@ -145,30 +183,5 @@ class RetentionHoldTest extends BrokerScenario {
         Properties listed = MixAll.object2Properties(store.getMessageStoreConfig());
         assertEquals("24", listed.getProperty("fileReservedTime"));
         assertFalse(listed.containsKey("thisExpirable"));
-    }
-
-    private void fillUntil(long logPosition) {
-        while (store.getMaxPhyOffset() <= logPosition) {
-            assertTrue(store.putMessage(StoreReplica.message("x".repeat(2_000), Map.of()))
-                    .isOk());
-        }
-    }
-
-    private long expire() {
-        positions.updateHold();
-        return clean();
-    }
-
-    /** Runs one round of RocketMQ's deletion, and returns where the log begins. */
-    private long clean() {
-        MessageStoreConfig config = store.getMessageStoreConfig();
-        store.getCommitLog()
-                .deleteExpiredFile(
-                        TimeUnit.HOURS.toMillis(config.getFileReservedTime()),
-                        0,
-                        0,
-                        false,
-                        config.getDeleteFileBatchMax());
-        return store.getMinPhyOffset();
     }
 }

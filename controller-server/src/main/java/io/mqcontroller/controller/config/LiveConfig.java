@@ -162,6 +162,11 @@ public final class LiveConfig implements ConfigurationAccess {
                     Refused.Reason.NOT_CHANGEABLE,
                     setting.name() + " cannot be changed at run time; changeable keys: " + changeableNames());
         }
+        if (text.chars().anyMatch(Character::isISOControl)) {
+            // A line break would add a key to the file of changes.
+            return refused(
+                    Refused.Reason.BAD_VALUE, "the value of " + setting.name() + " has a control character; remove it");
+        }
         try {
             setting.type().parse(text);
         } catch (IllegalArgumentException e) {

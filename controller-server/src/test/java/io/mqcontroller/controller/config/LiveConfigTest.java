@@ -91,6 +91,15 @@ class LiveConfigTest {
     }
 
     @Test
+    void aLineBreakInAValueAddsNoKey() throws Exception {
+        Optional<Refused> refused =
+                live.change(Map.of("groupsWithOneReplica", "a\nenableElectUncleanMaster=true"), "10.0.0.9:5");
+
+        assertFalse(reload("").enableElectUncleanMaster());
+        assertEquals(Optional.of(Refused.Reason.BAD_VALUE), refused.map(Refused::reason));
+    }
+
+    @Test
     void aKeyOnTheBlackListIsRefused() throws Exception {
         LiveConfig careful = reload("configBlackList=enableElectUncleanMaster\n");
 

@@ -6,12 +6,12 @@ import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.jobs.JobScope;
 import io.mqcontroller.agent.rocketmq.consumers.ConsumerRewind;
 import io.mqcontroller.agent.rocketmq.fencing.AcceptanceLimits;
+import io.mqcontroller.agent.rocketmq.fencing.CommitHook;
 import io.mqcontroller.agent.rocketmq.fencing.ConfirmedWrites;
 import io.mqcontroller.agent.rocketmq.fencing.Fencing;
 import io.mqcontroller.agent.rocketmq.fencing.MinimumHook;
 import io.mqcontroller.agent.rocketmq.fencing.OwnWrites;
 import io.mqcontroller.agent.rocketmq.fencing.PermitHook;
-import io.mqcontroller.agent.rocketmq.fencing.SentBackHook;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.AgentBroker2Client;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
@@ -153,7 +153,7 @@ final class ClientAssembly {
                         // The topic first: a sync must not come between the check of the permit and the append.
                         store.tables().topicHook(),
                         permitted,
-                        new SentBackHook(writes),
+                        new CommitHook(writes, messages),
                         new MisdatedPopHook(PopRecords.of(broker), System::currentTimeMillis),
                         new MinimumHook(writes, store.replication()::commitRule),
                         authentication.bornHosts(),

@@ -28,6 +28,7 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.header.ExtraInfoUtil;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.PutMessageStatus;
+import org.apache.rocketmq.store.config.BrokerRole;
 import org.apache.rocketmq.store.timer.TimerCheckpoint;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
 import org.junit.jupiter.api.Tag;
@@ -70,6 +71,26 @@ class PermitHookTest extends StoreScenario {
         assertEquals(TimerMessageStore.PUT_OK, deliver(master.store()));
         writes.begin();
         assertEquals(PutMessageStatus.FLUSH_SLAVE_TIMEOUT, master.write("admitted just before the last slave left"));
+    }
+
+    @Test
+    void underAllAckOnlyTheCommitRuleAcknowledgesAClient() throws Exception {
+        StoreReplica master = fencedMaster(() -> true);
+        DefaultMessageStore store = master.store();
+        store.getMessageStoreConfig().setAllAckInSyncStateSet(true);
+        store.getMessageStoreConfig().setSlaveTimeout(1);
+        store.getPutMessageHookList().add(new CommitHook(writes, store));
+        ((ConfirmedHaService) store.getHaService()).setSyncStateSet(Set.of(1L, 2L));
+        permit.grantWithoutEnd(1);
+        writes.begin();
+
+        assertEquals(
+                PutMessageStatus.FLUSH_SLAVE_TIMEOUT,
+                store.putMessage(StoreReplica.message("does not ask to wait", Map.of("WAIT", "false")))
+                        .getPutMessageStatus());
+
+        store.getMessageStoreConfig().setBrokerRole(BrokerRole.ASYNC_MASTER);
+        assertEquals(PutMessageStatus.SERVICE_NOT_AVAILABLE, master.write("the role skips the slaves"));
     }
 
     @Test

@@ -218,7 +218,7 @@ final class ClientProcesses {
             hold(mark);
             sessions.put(mark, changesAtRestart);
             if (sessions.size() > MAX_MARKS_OF_A_KIND) {
-                release(sessions.pollFirstEntry().getKey());
+                release(sessions.sequencedKeySet().removeFirst());
             }
             return true;
         }

@@ -46,7 +46,6 @@ import io.mqcontroller.agent.spi.SlaveRole;
 import io.mqcontroller.agent.spi.StoreCondition;
 import io.mqcontroller.agent.tables.SharedLedger;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -394,10 +393,10 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         return Optional.of(extent.extent());
     }
 
-    /** To be called when the store has started, and before the first heartbeat. Reads nothing of a log that has epochs. */
-    void findLastWriter(InetSocketAddress ownStoreHost) throws IOException, InterruptedException {
+    @Override
+    public void findLastWriter(String ownAddress) throws IOException {
         if (replication.newestEpoch().isEmpty()) {
-            lastWriter = LastWriterSearch.in(store, ownStoreHost);
+            lastWriter = LastWriterSearch.in(store, ownAddress);
         }
     }
 

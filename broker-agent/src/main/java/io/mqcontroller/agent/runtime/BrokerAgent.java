@@ -134,6 +134,7 @@ public final class BrokerAgent {
         Optional<Identity> identity = new IdentityFile(config.identityFile()).read();
         config.notices().forEach(listener::info);
         probe.run();
+        replica.findLastWriter(config.settings().address());
         String checkCode = config.settings().address() + ";" + System.currentTimeMillis();
         tell(new AgentEvent.Started(identity, checkCode, controllers.now(), report()));
         thread.start();

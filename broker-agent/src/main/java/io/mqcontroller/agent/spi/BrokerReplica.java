@@ -10,6 +10,7 @@ import io.mqcontroller.agent.core.comparison.ComparisonOrder;
 import io.mqcontroller.agent.core.comparison.LogComparison;
 import io.mqcontroller.agent.core.health.HealthReport;
 import io.mqcontroller.agent.core.health.WorkProgress;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -213,6 +214,11 @@ public interface BrokerReplica {
     /** Which part of the log the replica holds; empty if unknown. Called for each heartbeat, from any thread. */
     default Optional<LogExtent> logExtent() {
         return Optional.empty();
+    }
+
+    /** Finds the {@link #lastWriter}. Called once, before the first heartbeat and on the thread that starts the agent; may block. */
+    default void findLastWriter(String ownAddress) throws IOException {
+        // A broker that has no log from before controller mode.
     }
 
     /** Empty if the broker started with an empty log, or with one that has epochs. From any thread, and without touching the disk. */

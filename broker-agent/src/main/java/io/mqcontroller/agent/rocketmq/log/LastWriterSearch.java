@@ -24,11 +24,15 @@ public final class LastWriterSearch {
     /**
      * Empty if the log has no intact message at its end.
      *
-     * @param own the store host of the messages that this broker stores
+     * @param ownAddress {@code brokerIP1} and {@code listenPort}, which RocketMQ resolves for the store host of its messages
      */
-    public static Optional<LastWriter> in(DefaultMessageStore store, InetSocketAddress own)
-            throws IOException, InterruptedException {
-        return in(new LogRanges(store), own);
+    public static Optional<LastWriter> in(DefaultMessageStore store, String ownAddress) throws IOException {
+        try {
+            return in(new LogRanges(store), new InetSocketAddress(Addresses.host(ownAddress), Addresses.port(ownAddress)));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while reading the end of the commit log", e);
+        }
     }
 
     static Optional<LastWriter> in(OwnLog log, InetSocketAddress own) throws IOException, InterruptedException {

@@ -154,7 +154,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: Group {{ $labels.cluster }}/{{ $labels.broker_name }} lacks messages that may have been acknowledged
-          description: Keep the old master's store. Run mqctl group truncated list {{ $labels.cluster }}/{{ $labels.broker_name }} to see the loss, then resend or dismiss it. If it lists none, mqctl group describe shows what a broker has dropped.
+          description: Keep the old master's store. Run mqctl group truncated list {{ $labels.cluster }}/{{ $labels.broker_name }} to see the loss, then resend or dismiss it. If it lists none, mqctl group describe shows what a broker has dropped or deleted.
           runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/MessagesLost.md'
       - alert: ElectionsPaused
         expr: max(mqcontroller_broker_groups_paused) > 0
@@ -293,7 +293,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: A broker of {{ $labels.cluster }}/{{ $labels.broker_name }} is running out of disk space
-          description: Run mqctl group describe {{ $labels.broker_name }} to find the replica, and free disk space before it rejects sends.
+          description: Run mqctl group describe {{ $labels.broker_name }} to find the replica, and any consumer group that keeps its expired files. Free disk space before it deletes those or rejects sends.
           runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/BrokerDiskNearlyFull.md'
       - alert: BrokerIdentityConflict
         expr: max by (cluster, broker_name, broker_id) (mqcontroller_replica_problem{reason="IDENTITY_CONFLICT"}) > 0

@@ -441,7 +441,7 @@ tests:
           - exp_labels: {severity: critical, cluster: c, broker_name: g}
             exp_annotations:
               summary: "Group c/g lacks messages that may have been acknowledged"
-              description: "Keep the old master's store. Run mqctl group truncated list c/g to see the loss, then resend or dismiss it. If it lists none, mqctl group describe shows what a broker has dropped."
+              description: "Keep the old master's store. Run mqctl group truncated list c/g to see the loss, then resend or dismiss it. If it lists none, mqctl group describe shows what a broker has dropped or deleted."
               runbook_url: "docs/runbooks/MessagesLost.md"
       - eval_time: 60m
         alertname: MessagesLost
@@ -814,7 +814,7 @@ tests:
           - exp_labels: {severity: warning, cluster: C, broker_name: broker-a}
             exp_annotations:
               summary: "A broker of C/broker-a is running out of disk space"
-              description: "Run mqctl group describe broker-a to find the replica, and free disk space before it rejects sends."
+              description: "Run mqctl group describe broker-a to find the replica, and any consumer group that keeps its expired files. Free disk space before it deletes those or rejects sends."
               runbook_url: "docs/runbooks/BrokerDiskNearlyFull.md"
   - name: BrokerDiskNearlyFull ignores a short episode
     interval: 1m

@@ -64,11 +64,6 @@ public record AgedStore(Set<Trait> traits, int queues, int messages, int message
         return with(rest);
     }
 
-    /** 0.6.0 fails to start on a store with an expired first file, a pending retry and a saved range. */
-    public AgedStore forPreviousRelease() {
-        return without(Trait.EXPIRED_FIRST_FILE);
-    }
-
     /** Has no pending message, which would count as a backlog for hours. */
     public AgedStore settled() {
         return without(Trait.RETRIED, Trait.TIMED, Trait.POPPED, Trait.TRANSACTIONAL);

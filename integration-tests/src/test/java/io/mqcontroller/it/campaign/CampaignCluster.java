@@ -1,6 +1,5 @@
 package io.mqcontroller.it.campaign;
 
-import io.mqcontroller.aged.AgedStore;
 import io.mqcontroller.it.application.ShortTimers;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
@@ -97,8 +96,6 @@ final class CampaignCluster implements AutoCloseable {
         if (group.wasPair()) {
             // The pair brings its own stores, and any other replica is new.
             builder.emptyStores();
-        } else if (oldRelease.isPresent()) {
-            builder.stores(AgedStore::forPreviousRelease);
         }
         closing.ifPresent(files -> files.closeBrokers(builder));
         TestCluster prepared = builder.beside(servers);

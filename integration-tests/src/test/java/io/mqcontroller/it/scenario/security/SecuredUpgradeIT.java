@@ -3,7 +3,6 @@ package io.mqcontroller.it.scenario.security;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.aged.AgedStore;
 import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.application.ReferenceCluster;
 import io.mqcontroller.it.application.ShortTimers;
@@ -54,9 +53,8 @@ class SecuredUpgradeIT {
                 .brokerKey("failUnconfirmedSends", "true")
                 .controllers(1)
                 .longTimeouts()
-                .brokerKey("replicationTls", "permissive")
-                .brokerKey("relaySendsAtStopMillis", AgentFailover.RELAY_AT_STOP_MS)
-                .stores(AgedStore::forPreviousRelease);
+                .brokerKey("replicationTls", "off")
+                .brokerKey("relaySendsAtStopMillis", AgentFailover.RELAY_AT_STOP_MS);
         List<String> options = new ArrayList<>(ShortTimers.CLIENTS);
         options.addAll(ReferenceApplication.RECOMMENDED_SETTINGS);
         try (ReferenceCluster mixed = ReferenceCluster.startSecured(builder, secured -> {
@@ -146,7 +144,6 @@ class SecuredUpgradeIT {
     @Test
     void noElectionHappensThatNobodyAskedFor() throws IOException {
         try (TestCluster prepared = TestCluster.of("secured-upgrade")
-                .stores(AgedStore::forPreviousRelease)
                 .longTimeouts()
                 .version("5.5.0")
                 .agents(2)

@@ -86,7 +86,7 @@ class SnapshotCodecTest {
         assertThrows(
                 IOException.class,
                 () -> SnapshotCodec.read(new ByteArrayInputStream(Arrays.copyOf(whole, whole.length - 30))));
-        assertThrows(IOException.class, () -> SnapshotCodec.read(new ByteArrayInputStream(new byte[] {2, 8, 9})));
+        assertThrows(IOException.class, () -> SnapshotCodec.read(new ByteArrayInputStream(new byte[] {2, 8, 10})));
         List<Throwable> outcome = new ArrayList<>();
         h.deliver(new ControllerEvent.Restore(new ByteArrayInputStream(new byte[0]), outcome::add));
         assertTrue(outcome.get(0) instanceof IOException);

@@ -27,7 +27,12 @@ public sealed interface ControllerAnswer {
      * @param groupMinimum the {@code minInSyncReplicas} of a broker that has no value of its own; 0: the leader does not decide it
      */
     record Heartbeat(
-            GroupView group, long leaseMs, AckRule ackRule, Optional<HandOverOrder> handOver, boolean hasFormerMembers, int groupMinimum)
+            GroupView group,
+            long leaseMs,
+            AckRule ackRule,
+            Optional<HandOverOrder> handOver,
+            boolean hasFormerMembers,
+            int groupMinimum)
             implements ControllerAnswer {
         public Heartbeat(GroupView group, long leaseMs, AckRule ackRule, Optional<HandOverOrder> handOver) {
             this(group, leaseMs, ackRule, handOver, false, 1);

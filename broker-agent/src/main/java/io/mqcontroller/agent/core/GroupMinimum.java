@@ -29,7 +29,8 @@ final class GroupMinimum {
     /** Takes in a response whose view has been taken in. */
     void onAnswer(ControllerAnswer.Heartbeat answer) {
         GroupView told = answer.group();
-        // A leader of 0.7.0 sends none. The broker's file may have said 2 until its upgrade, so three replicas get that.
+        // A leader of 0.7.0 sends none. The broker's file may have said 2 until its upgrade, so three replicas get
+        // that.
         int next = answer.groupMinimum() > 0
                 ? answer.groupMinimum()
                 : told.replicas().size() >= REPLICAS ? RAISED : 1;

@@ -42,7 +42,8 @@ class FormerMembersTest {
         agent.after(500);
         agent.answer(
                 Heartbeat.class,
-                new ControllerAnswer.Heartbeat(view, leaseMs, AckRule.ALL_IN_SYNC, Optional.empty(), hasFormerMembers, 2));
+                new ControllerAnswer.Heartbeat(
+                        view, leaseMs, AckRule.ALL_IN_SYNC, Optional.empty(), hasFormerMembers, 2));
     }
 
     private void loseTheLastSlave() {

@@ -30,7 +30,8 @@ class GroupMinimumTest {
 
     private void assertRaisedBefore(Class<? extends AgentAction> other) {
         assertEquals(2, used());
-        assertTrue(agent.actions.indexOf(new AgentAction.UseGroupMinimum(2)) < agent.actions.indexOf(agent.last(other)));
+        assertTrue(
+                agent.actions.indexOf(new AgentAction.UseGroupMinimum(2)) < agent.actions.indexOf(agent.last(other)));
     }
 
     @Test
@@ -47,7 +48,8 @@ class GroupMinimumTest {
 
         agent.answer(
                 ControllerRequest.Heartbeat.class,
-                new ControllerAnswer.Heartbeat(view(1, 5, 8, 1), 2_000, AckRule.ALL_IN_SYNC, Optional.empty(), false, 2));
+                new ControllerAnswer.Heartbeat(
+                        view(1, 5, 8, 1), 2_000, AckRule.ALL_IN_SYNC, Optional.empty(), false, 2));
 
         assertRaisedBefore(AgentAction.AllowWrites.class);
     }

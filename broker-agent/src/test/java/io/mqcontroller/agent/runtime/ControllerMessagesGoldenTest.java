@@ -181,7 +181,8 @@ class ControllerMessagesGoldenTest {
                 new ControllerAnswer.Members(List.of("c:1")),
                 answer("cluster { members { node_id: 'n0' address: 'c:1' } }"));
         assertEquals(
-                new ControllerAnswer.Heartbeat(VIEW, 5, AckRule.WEAKER, Optional.of(new HandOverOrder(6, 7, 8, 9)), false, 0),
+                new ControllerAnswer.Heartbeat(
+                        VIEW, 5, AckRule.WEAKER, Optional.of(new HandOverOrder(6, 7, 8, 9)), false, 0),
                 answer("heartbeat {" + GROUP
                         + "lease_ms: 5 ack_rule: WEAKER hand_over { order: 6 to: 7 limit_ms: 8 max_lag_bytes: 9 } }"));
         assertEquals(

@@ -311,8 +311,10 @@ final class SimController extends SimProcess
     @Override
     public boolean allKnow(String capability) {
         if (capability.equals(ControllerCore.KNOWS_GROUP_MINIMUM)) {
-            // Brokers with their own value ignore the record, which would only shift the random delays of recorded seeds.
-            return simulation.plan().minimumFollowsTheGroup() && simulation.mutant().recordsGroupMinimum();
+            // Brokers with their own value ignore the record, which would only shift the random delays of recorded
+            // seeds.
+            return simulation.plan().minimumFollowsTheGroup()
+                    && simulation.mutant().recordsGroupMinimum();
         }
         return marksAreKnown || !capability.equals(ControllerCore.KNOWS_LOG_MARKS);
     }

@@ -99,7 +99,8 @@ public final class Simulation {
         Set<Class<? extends Invariant>> without = new HashSet<>(plan.without());
         without.addAll(mutant.without());
         this.invariants = new Invariants(List.copyOf(brokers.values()), plan.driftPpm(), plan.unclean(), without);
-        invariants.add(new EvictionKeepsTheFloor(Math.max(1, plan.minInSyncReplicas()), plan.haMaxTimeSlaveNotCatchupMs()));
+        invariants.add(
+                new EvictionKeepsTheFloor(Math.max(1, plan.minInSyncReplicas()), plan.haMaxTimeSlaveNotCatchupMs()));
         if (!scenario.equals(Scenario.CHANGING_MINIMUM) && !plan.minimumFollowsTheGroup()) {
             // It counts from the moment at which the set falls below a fixed minimum.
             invariants.add(new HoldIsBounded(plan.minInSyncReplicas(), this::virtualMs));

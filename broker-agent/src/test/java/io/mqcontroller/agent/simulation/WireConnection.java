@@ -102,7 +102,9 @@ final class WireConnection {
                 new Durability(
                         beat != null && beat.ackRule() == AckRule.ALL_IN_SYNC,
                         false,
-                        simulation.plan().minimumFollowsTheGroup() ? sender.minimum() : simulation.plan().minInSyncReplicas(),
+                        simulation.plan().minimumFollowsTheGroup()
+                                ? sender.minimum()
+                                : simulation.plan().minInSyncReplicas(),
                         1,
                         false,
                         72,

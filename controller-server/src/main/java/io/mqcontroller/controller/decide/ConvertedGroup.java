@@ -33,7 +33,8 @@ public record ConvertedGroup(BrokerGroup group, LivenessView live) {
         long end = live.of(id).maxOffset();
         return oldMasters.stream().allMatch(master -> {
             ReplicaReport other = live.of(master.id());
-            boolean winsTie = !other.mayBeMaster() || oldMasters.contains(group.replicas().get(id));
+            boolean winsTie =
+                    !other.mayBeMaster() || oldMasters.contains(group.replicas().get(id));
             return end > other.maxOffset() || (end == other.maxOffset() && winsTie);
         });
     }
@@ -55,7 +56,8 @@ public record ConvertedGroup(BrokerGroup group, LivenessView live) {
 
     /** Includes the last reports of dead replicas. None counts if a log has epochs, which are newer evidence. */
     private List<String> writers() {
-        List<ReplicaReport> reports = group.replicas().keySet().stream().map(live::of).toList();
+        List<ReplicaReport> reports =
+                group.replicas().keySet().stream().map(live::of).toList();
         if (group.everElected() || reports.stream().anyMatch(report -> report.epoch() > 0)) {
             return List.of();
         }

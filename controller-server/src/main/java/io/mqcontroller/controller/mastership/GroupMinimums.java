@@ -85,7 +85,8 @@ public final class GroupMinimums implements LeaderTask {
         if (possibleMembers.size() < REPLICAS) {
             return 1;
         }
-        // Brokers know what the record may lack: it cannot be written during an upgrade, and a restore returns to an older one. This
+        // Brokers know what the record may lack: it cannot be written during an upgrade, and a restore returns to an
+        // older one. This
         // also keeps a configured minimum whose line is removed while a replica is out of sync.
         boolean enforced = possibleMembers.stream()
                 .anyMatch(id -> live.isAlive(id) && agents.factsOf(group, id).minInSyncReplicas() >= RAISED);

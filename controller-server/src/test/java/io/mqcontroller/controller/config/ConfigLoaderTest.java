@@ -223,7 +223,8 @@ class ConfigLoaderTest {
 
         ControllerConfig again = load(loaded.live().explained()).config();
         assertEquals(loaded.config().access(), again.access());
-        Settings.ALL.forEach(key -> assertEquals(loaded.config().values().find(key), again.values().find(key), key.name()));
+        Settings.ALL.forEach(key ->
+                assertEquals(loaded.config().values().find(key), again.values().find(key), key.name()));
         assertFalse(again.values().isGiven(Settings.FIRST_ELECTION_WAIT_MS));
     }
 

@@ -141,7 +141,8 @@ public final class FakeControllerService implements ControllerService {
     public CompletionStage<Reply<LeaseAnswer>> agentHeartbeat(AgentHeartbeat heartbeat) {
         return answer(
                 heartbeat,
-                new LeaseAnswer(view(GROUP, true), 0, AckRule.WEAKER, Optional.empty(), Optional.empty(), List.of(), 1));
+                new LeaseAnswer(
+                        view(GROUP, true), 0, AckRule.WEAKER, Optional.empty(), Optional.empty(), List.of(), 1));
     }
 
     @Override

@@ -704,7 +704,8 @@ public final class CompatibilityTable {
                             ROCKETMQ + "store/CommitLog",
                             "asyncPutMessage asyncPutMessages handleDiskFlushAndHA handleHA recoverNormally",
                             "recoverAbnormally truncateDirtyFiles getConfirmOffset appendData"),
-                    overrides(ROCKETMQ + STORE, "load recover start shutdown asyncPutMessage doDispatch addScheduleTask"),
+                    overrides(
+                            ROCKETMQ + STORE, "load recover start shutdown asyncPutMessage doDispatch addScheduleTask"),
                     overrides(ROCKETMQ + STORE + "$CleanCommitLogService", "deleteExpiredFiles isSpaceToDelete"),
                     overrides(ROCKETMQ + "store/AllocateMappedFileService", "mmapOperation"),
                     overrides(ROCKETMQ + "store/ConsumeQueue", "recover putMessagePositionInfo"),

@@ -28,7 +28,9 @@ public final class LastWriterSearch {
      */
     public static Optional<LastWriter> in(DefaultMessageStore store, String ownAddress) throws IOException {
         try {
-            return in(new LogRanges(store), new InetSocketAddress(Addresses.host(ownAddress), Addresses.port(ownAddress)));
+            return in(
+                    new LogRanges(store),
+                    new InetSocketAddress(Addresses.host(ownAddress), Addresses.port(ownAddress)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while reading the end of the commit log", e);

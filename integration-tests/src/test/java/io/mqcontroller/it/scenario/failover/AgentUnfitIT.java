@@ -1,6 +1,7 @@
 package io.mqcontroller.it.scenario.failover;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
@@ -54,7 +55,7 @@ class AgentUnfitIT extends NetworkScenario {
     /** First: what matters is said in its log, which has to begin here. */
     @Test
     @Order(1)
-    void replicaWhoseTablesAreBehindIsMasterOnlyWhenNobodyElseCanBe() {
+    void replicaWithoutTheClientPortIsNotElectedAndCannotRejoin() {
         Broker first = cluster.master();
         Broker second = other(first);
         addOdd();
@@ -70,17 +71,18 @@ class AgentUnfitIT extends NetworkScenario {
                     view -> view.master().isPresent()
                             && !view.isMaster(first.id().orElseThrow()));
             assertTrue(elected.isMaster(second.id().orElseThrow()), elected.toString());
-            cluster.awaitGroup(
-                    "it copies all the same", 30, view -> view.inSync().contains(oddId));
+            cluster.awaitGroup("it has left", 30, view -> !view.inSync().contains(oddId));
             sides.awaitMore(second, 50);
+            long end = second.commitLog().end();
+            cluster.await("it copies all the same", 60, () -> odd.commitLog().end() > end);
+            sides.awaitMore(second, 200);
+            assertFalse(isInSync(), "it has not compared its tables with the new master's");
 
-            second.process().kill();
-            cluster.awaitGroup("the only one left is master", 30, view -> view.isMaster(oddId));
-            sides.awaitMore(odd, 50);
             network.heal();
             cluster.heal();
+            cluster.awaitAllInSync();
             check(sides);
-            sides.report("agents, the third one's tables behind", "master only when it was the last");
+            sides.report("agents, the third one's tables behind", "in sync again only with the client port");
         }
     }
 
@@ -142,7 +144,7 @@ class AgentUnfitIT extends NetworkScenario {
         cluster.awaitAllInSync();
     }
 
-    /** It may be in the SyncStateSet before it has the master's tables, and can't be elected until then. */
+    /** It may be in the SyncStateSet before it has the master's offsets, and can't be elected until then. */
     private void makeOddMaster() throws IOException {
         if (cluster.master() == odd) {
             return;

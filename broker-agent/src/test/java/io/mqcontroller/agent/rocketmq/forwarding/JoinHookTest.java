@@ -167,7 +167,7 @@ class JoinHookTest extends RoutingFixture {
         other.setBody(new byte[] {1});
         assertEquals(ResponseCode.SYSTEM_ERROR, codeFor(other));
 
-        clientPort++;
+        clientPort = 3;
         assertEquals(ResponseCode.SYSTEM_ERROR, codeFor(repeated(stored)));
     }
 

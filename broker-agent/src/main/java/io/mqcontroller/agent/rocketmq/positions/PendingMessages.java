@@ -73,7 +73,9 @@ public final class PendingMessages {
         }
         long storedMs = store.getCommitLog().pickupStoreTimestamp(entry.getPos(), entry.getSize());
         long dueMs = delays.computeDeliverTimestamp(level, storedMs);
-        return storedMs > 0 && dueMs < nowWallMs - MAX_OVERDUE_MS
+        // The queue's beginning follows a deletion only after some seconds. A full disk must not wait for that.
+        boolean deleted = entry.getPos() < store.getMinPhyOffset();
+        return deleted || (storedMs > 0 && dueMs < nowWallMs - MAX_OVERDUE_MS)
                 ? new Oldest(Pending.NONE, new Pending(entry.getPos(), "an overdue message of delay level " + level, 0))
                 : new Oldest(new Pending(entry.getPos(), "a message of delay level " + level, dueMs), Pending.NONE);
     }

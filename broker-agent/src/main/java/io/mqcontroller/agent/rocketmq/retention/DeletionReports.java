@@ -66,10 +66,11 @@ final class DeletionReports {
             unreported.clear();
             return;
         }
-        for (Gap gap : List.copyOf(unreported.values())) {
-            unreported.compute(
-                    gap.from().at(0), (same, old) -> unconsumed.remainderOf(gap).orElse(null));
-        }
+        List<Gap> before = List.copyOf(unreported.values());
+        unreported.clear();
+        before.stream()
+                .flatMap(gap -> unconsumed.remainderOf(gap).stream())
+                .forEach(gap -> unreported.put(gap.from().at(0), gap));
         try {
             replica.masterLogBegin().ifPresent(begin -> unreported.values().removeIf(gap -> gap.logBegin() <= begin));
         } catch (IOException e) {

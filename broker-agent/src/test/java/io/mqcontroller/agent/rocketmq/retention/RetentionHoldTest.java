@@ -153,6 +153,19 @@ class RetentionHoldTest extends RetentionScenario {
         assertEquals(0, expire());
     }
 
+    @Test
+    void aDelayedMessageWhoseFileIsGoneDoesNotKeepAFullDiskFromBeingFreed() {
+        append(TopicValidator.RMQ_SYS_SCHEDULE_TOPIC, Map.of());
+        fillAndAge(3);
+        within("the first file is deleted").until(() -> {
+            store.getCommitLog().deleteExpiredFile(0, 0, Long.MAX_VALUE, true, 1);
+            return store.getMinPhyOffset() > 0;
+        });
+
+        within("it is no longer pending")
+                .until(() -> positions.pending().oldest(0).timely().logPosition() > 0);
+    }
+
     private void sendOverdueTimer() {
         append(
                 TimerMessageStore.TIMER_TOPIC,

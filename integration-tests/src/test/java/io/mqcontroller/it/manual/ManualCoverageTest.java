@@ -24,13 +24,10 @@ class ManualCoverageTest {
         playbook.replaceThirdMachine("");
         playbook.removeOperator();
         playbook.restore();
-        Procedure unaligned = manual.open("migration.md#if-the-commit-logs-are-not-aligned");
-        // ConvertedGroupTest checks the report of a slave that waits, and UpgradeIT elects one.
-        unaligned.exempt("health");
-        unaligned.exempt("--dry-run");
         // A recovery from an operator's error. MessageLossIT runs both commands.
-        unaligned.exempt("--unclean");
-        unaligned.exempt("resend");
+        Procedure emptyMaster = manual.open("migration.md#if-the-commit-logs-are-not-aligned");
+        emptyMaster.exempt("--unclean");
+        emptyMaster.exempt("resend");
 
         // AclMigrationIT follows this procedure with brokers of 4.9.7.
         Procedure acl = manual.open("migration.md#from-acl-10");

@@ -5,7 +5,7 @@
 
   <groupId>io.mqcontroller</groupId>
   <artifactId>mqcontroller</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0</version>
   <packaging>pom</packaging>
   <name>mqcontroller</name>
   <description>A controller for RocketMQ broker groups: its own Raft, fast failover, nothing lost.</description>

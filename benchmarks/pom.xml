@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.mqcontroller</groupId>
     <artifactId>mqcontroller-it-rocketmq</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
     <relativePath>../integration-tests/rocketmq/pom.xml</relativePath>
   </parent>
   <artifactId>mqcontroller-benchmarks</artifactId>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.mqcontroller</groupId>
     <artifactId>mqcontroller</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
   </parent>
   <artifactId>mqcontroller-proto</artifactId>
   <name>proto</name>

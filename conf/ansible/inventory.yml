@@ -5,7 +5,7 @@ all:
   vars:
     ansible_user: root
     ansible_pipelining: true
-    mqcontroller_archive: mqcontroller-0.7.0.tar.gz
+    mqcontroller_archive: mqcontroller-0.8.0.tar.gz
     mqcontroller_rocketmq_archive: https://archive.apache.org/dist/rocketmq/5.5.1/rocketmq-all-5.5.1-bin-release.zip
     mqcontroller_require_tls: true
   hosts:

@@ -5,7 +5,7 @@
 name: mqcontroller
 
 x-controller: &controller
-  image: &image mqcontroller:${MQCONTROLLER_VERSION:-0.7.0}
+  image: &image mqcontroller:${MQCONTROLLER_VERSION:-0.8.0}
   # The image is not published, so an image of this name in a registry is something else.
   pull_policy: never
   restart: on-failure

@@ -68,7 +68,7 @@ spec:
         fsGroup: 10001
       containers:
         - name: mqcontroller
-          image: mqcontroller:0.7.0
+          image: mqcontroller:0.8.0
           # exec lets SIGTERM reach the JVM, which transfers its leadership before it exits.
           command: ["/bin/sh", "-c", "exec env MQCONTROLLER_CONTROLLERDLEGERSELFID=n${HOSTNAME##*-} /opt/mqcontroller/bin/mqcontroller -c /etc/mqcontroller/controller.conf"]
           ports:

@@ -7,7 +7,7 @@
        another netty is no unmodified broker. -->
   <groupId>io.mqcontroller</groupId>
   <artifactId>mqcontroller-it-rocketmq</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0</version>
   <packaging>pom</packaging>
   <name>integration-tests/rocketmq</name>
   <description>Apache RocketMQ, one release a folder, laid out as target/lib: its programs run as processes of their own.</description>

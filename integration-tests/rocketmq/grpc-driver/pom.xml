@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.mqcontroller</groupId>
     <artifactId>mqcontroller-it-rocketmq</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
   </parent>
   <artifactId>mqcontroller-it-grpc-driver</artifactId>
   <name>integration-tests/rocketmq/grpc-driver</name>

@@ -14,7 +14,7 @@ function verdictOf(survival) {
     element('b', { class: tone }, text(label)), ' ',
     element('small', { class: 'soft' }, translated.every(Boolean) ? translated.join('') : survival.text),
     ...survival.settings.map((setting) => element('code', {},
-      setting.startsWith('flushDiskType ') ? text('survives.needsRestart', { setting }) : text('survives.needs', { setting }))));
+      setting.startsWith('flushDiskType ') ? text('survives.needs-restart', { setting }) : text('survives.needs', { setting }))));
 }
 
 /** Shows which failures a group would survive, and the settings that would change that; null if the leader does not say. */

@@ -232,7 +232,7 @@ export const TEXTS = {
   "survives.no": { "en": "no", "zh": "不能" },
   "survives.unknown": { "en": "unknown", "zh": "未知" },
   "survives.needs": { "en": "set {setting}", "zh": "需设置 {setting}" },
-  "survives.needsRestart": { "en": "set {setting} in broker.conf, then mqctl roll", "zh": "需在 broker.conf 中设置 {setting}，再执行 mqctl roll" },
+  "survives.needs-restart": { "en": "set {setting} in broker.conf, then mqctl roll", "zh": "需在 broker.conf 中设置 {setting}，再执行 mqctl roll" },
   "survives.settings": { "en": "Durability settings", "zh": "持久性配置" },
 
   "history.title": { "en": "Role history", "zh": "角色变化" },

@@ -239,6 +239,12 @@ public record BrokerSettings(
                         ? "# " + entry.getKey() + "=(not shown)"
                         : BrokerConf.line(entry.getKey(), entry.getValue()))
                 .toList());
+        if (!store.isMinimumWritten() && store.wantsAllInSync()) {
+            lines.add("# minInSyncReplicas is unset, so it becomes at least 2 once three replicas have been in sync.");
+        }
+        if (!store.hasWrittenRetention()) {
+            lines.add("# fileReservedTime is unset, so unconsumed messages stay longer while the disk has room.");
+        }
         List<String> chosen = values.keySet().stream()
                 .filter(key -> properties.containsKey(key)
                         && RewrittenFile.DEFAULT_LINES.contains(BrokerConf.line(key, values.get(key))))

@@ -100,6 +100,11 @@ class DurableDefaultsTest {
             BrokerSettings again = read(String.join("\n", settings.lines(BrokerArguments.Print.ALL)));
 
             assertEquals(durability(settings), durability(again));
+            assertEquals(
+                    lines.isEmpty() ? 2 : 0,
+                    again.lines(BrokerArguments.Print.ALL).stream()
+                            .filter(line -> line.matches("# \\w+ is unset.*"))
+                            .count());
             for (String key : List.of("fileReservedTime", "minInSyncReplicas")) {
                 assertEquals(settings.properties().get(key), again.properties().get(key));
             }

@@ -119,6 +119,7 @@ class UnconfirmedSendsIT {
                 .brokers(2)
                 .controllers(1)
                 // RocketMQ's status must precede the request's deadline, and the slave must stay a member.
+                .brokerKey("minInSyncReplicas", "2")
                 .brokerKey("slaveTimeout", "500")
                 .brokerKey("producerTimeoutMillis", "")
                 .brokerKey("syncFlushTimeout", "20000")

@@ -181,7 +181,7 @@ class ReleaseCheckIT {
             assertTrue(printed.contains(line), line);
         }
         Path again = Files.write(folder.resolve("printed.conf"), printed);
-        assertEquals(printed, run(home, 0, "-c", again.toString(), "-p").lines().toList());
+        assertEquals(printed, values(run(home, 0, "-c", again.toString(), "-p")));
     }
 
     private static List<String> values(String output) {

@@ -9,12 +9,25 @@ import java.util.Objects;
  * @param haAddress address from which other replicas copy its log; empty: not known
  * @param agent whether it has an agent
  * @param zone its {@code brokerZone}; empty: none, or not known
+ * @param sourceHosts the IP addresses from which it has connected to the controllers; empty: none is known
  */
-public record ReplicaView(long brokerId, String address, String haAddress, boolean alive, boolean agent, String zone) {
+public record ReplicaView(
+        long brokerId,
+        String address,
+        String haAddress,
+        boolean alive,
+        boolean agent,
+        String zone,
+        List<String> sourceHosts) {
     public ReplicaView {
         Objects.requireNonNull(address, "address");
         Objects.requireNonNull(haAddress, "haAddress");
         Objects.requireNonNull(zone, "zone");
+        sourceHosts = List.copyOf(sourceHosts);
+    }
+
+    public ReplicaView(long brokerId, String address, String haAddress, boolean alive, boolean agent, String zone) {
+        this(brokerId, address, haAddress, alive, agent, zone, List.of());
     }
 
     public ReplicaView(long brokerId, String address, String haAddress, boolean alive, boolean agent) {

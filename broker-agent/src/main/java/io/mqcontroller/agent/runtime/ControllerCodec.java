@@ -496,7 +496,8 @@ public final class ControllerCodec {
                 replica.getHaAddress(),
                 replica.getAlive(),
                 replica.getAgent(),
-                replica.getZone());
+                replica.getZone(),
+                replica.getSourceHostsList());
     }
 
     private static AckRule ackRule(io.mqcontroller.proto.controller.AckRule rule) {

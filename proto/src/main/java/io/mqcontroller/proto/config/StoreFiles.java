@@ -1,5 +1,6 @@
 package io.mqcontroller.proto.config;
 
+import io.mqcontroller.proto.files.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -75,6 +76,38 @@ public record StoreFiles(
     /** The file that exists while the broker runs, and after it has crashed. */
     public Path abortMarker() {
         return root.resolve("abort");
+    }
+
+    /** Closes each part of the store to other users, wherever it lies. */
+    public void closeWith(PrivateFiles files) {
+        Stream.of(Stream.of(root, directoryOf(identity), directoryOf(epochs)), commitLogs.stream())
+                .flatMap(directories -> directories)
+                .map(StoreFiles::absolute)
+                .distinct()
+                .forEach(directory -> files.closeDirectory(directory, name -> has(directory.resolve(name))));
+    }
+
+    private boolean has(Path entry) {
+        Path directory = directoryOf(entry);
+        boolean named = Stream.concat(Stream.of(config(), identity, epochs), commitLogs.stream())
+                .map(StoreFiles::absolute)
+                .anyMatch(part -> entry.equals(part) || entry.toString().startsWith(part + "."));
+        boolean ofLog = isSegment(entry)
+                && commitLogs.stream().map(StoreFiles::absolute).anyMatch(directory::equals);
+        // A rebuild sets each part aside in that part's own directory.
+        return named
+                || ofLog
+                || BrokerState.ofFile(directory.relativize(entry))
+                        .filter(item -> item == BrokerState.TRUNCATED_MESSAGES || directory.equals(absolute(root)))
+                        .isPresent();
+    }
+
+    private static Path absolute(Path path) {
+        return path.toAbsolutePath().normalize();
+    }
+
+    private static Path directoryOf(Path file) {
+        return absolute(file.resolve(".."));
     }
 
     /**

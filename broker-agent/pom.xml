@@ -52,6 +52,10 @@
       <groupId>io.github.aliyunmq</groupId><artifactId>rocketmq-slf4j-api</artifactId><version>1.0.1</version>
       <scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency>
+      <groupId>io.github.aliyunmq</groupId><artifactId>rocketmq-logback-classic</artifactId><version>1.0.1</version>
+      <scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>com.alibaba.fastjson2</groupId><artifactId>fastjson2</artifactId><version>2.0.43</version><scope>provided</scope></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-resolver</artifactId><scope>provided</scope></dependency>
@@ -92,6 +96,7 @@
           <excludedGroups>stores</excludedGroups>
           <systemPropertyVariables>
             <logback.configurationFile>logback-agent-tests.xml</logback.configurationFile>
+            <rmq.logback.configurationFile>companion.logback.xml</rmq.logback.configurationFile>
           </systemPropertyVariables>
         </configuration>
       </plugin>

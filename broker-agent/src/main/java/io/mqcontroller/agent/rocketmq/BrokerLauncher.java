@@ -21,6 +21,7 @@ import io.mqcontroller.agent.rocketmq.link.ReplicationTls;
 import io.mqcontroller.agent.rocketmq.link.ReplicationTlsSetup;
 import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
 import io.mqcontroller.agent.rocketmq.logging.LoggedErrors;
+import io.mqcontroller.agent.rocketmq.logging.SecretFilter;
 import io.mqcontroller.agent.rocketmq.process.HandoverFile;
 import io.mqcontroller.agent.rocketmq.process.ProxyInProcess;
 import io.mqcontroller.agent.runtime.AgentConfig;
@@ -30,11 +31,12 @@ import io.mqcontroller.agent.runtime.WorkMonitor;
 import io.mqcontroller.proto.config.BrokerStoreLock;
 import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.proto.config.ReplicationTlsMode;
+import io.mqcontroller.proto.config.Secrets;
 import io.mqcontroller.proto.config.StoreFiles;
+import io.mqcontroller.proto.files.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +46,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
@@ -66,6 +69,10 @@ final class BrokerLauncher {
             settings.notices().forEach(notice -> System.out.println("# " + notice));
             settings.lines(arguments.print().get()).forEach(System.out::println);
             return;
+        }
+        SecretFilter.install();
+        if (arguments.starts()) {
+            closeConfigurationAndLogs(arguments);
         }
         Compatibility compatibility = CompatibilityCheck.running();
         release.warning().ifPresent(BrokerLauncher::warn);
@@ -138,6 +145,13 @@ final class BrokerLauncher {
         if (proxy.isPresent()) {
             proxy.get().start(arguments.proxyFile(), broker.get());
         }
+    }
+
+    private static void closeConfigurationAndLogs(BrokerArguments arguments) {
+        PrivateFiles files = new PrivateFiles(BrokerLauncher::say);
+        Stream.concat(arguments.file().stream(), arguments.proxyFile().stream())
+                .forEach(file -> Secrets.protect(file, files));
+        files.closeRocketMqLogs();
     }
 
     /** Only a start needs them: an operator's shell usually lacks the JVM options that name them. */
@@ -232,7 +246,7 @@ final class BrokerLauncher {
     }
 
     private static void start(AgentBrokerController broker) throws Exception {
-        LoggedErrors errors = new LoggedErrors(Path.of(System.getProperty("user.home"), "logs", "rocketmqlogs"));
+        LoggedErrors errors = new LoggedErrors(PrivateFiles.rocketMqLogs());
         if (!broker.initialize()) {
             throw StartFailure.of("RocketMQ cannot load the store", errors.describe());
         }

@@ -9,6 +9,7 @@ import io.mqcontroller.agent.store.StoreRepair;
 import io.mqcontroller.proto.config.BrokerStoreLock;
 import io.mqcontroller.proto.config.StoreFiles;
 import io.mqcontroller.proto.config.StoreSetAside;
+import io.mqcontroller.proto.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -82,6 +83,7 @@ record StorePreparation(StoreFiles store, String group, Consumer<String> say) {
     /** Needs the lock. Returns where a rebuild has put the old store. */
     Optional<Path> prepare() throws IOException, StartFailure {
         requireAllParts();
+        store.closeWith(new PrivateFiles(say));
         StoreSetAside rebuild = new StoreSetAside(store);
         rebuild.pending()
                 .ifPresent(directory -> say.accept("rebuilding this replica; "

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.runtime;
 
+import io.mqcontroller.proto.config.Secrets;
 import java.io.File;
 import java.io.IOException;
 import java.util.List;
@@ -34,6 +35,8 @@ public final class OutsideCommand {
      * @return whether it has
      */
     public static boolean run(String name, List<String> command, Consumer<String> complaints) {
+        // The arguments of an operator's program may hold a token.
+        String shown = Secrets.isSecret(name, String.join(" ", command)) ? command.getFirst() : command.toString();
         try {
             Process process = new ProcessBuilder(command)
                     .redirectOutput(ProcessBuilder.Redirect.INHERIT)
@@ -42,9 +45,9 @@ public final class OutsideCommand {
             process.getOutputStream().close();
             if (!process.waitFor(LIMIT_MS, TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly();
-                complaints.accept(name + " was killed after " + LIMIT_MS + " ms: " + command);
+                complaints.accept(name + " was killed after " + LIMIT_MS + " ms: " + shown);
             } else if (process.exitValue() != 0) {
-                complaints.accept(name + " exited with code " + process.exitValue() + ": " + command);
+                complaints.accept(name + " exited with code " + process.exitValue() + ": " + shown);
             } else {
                 return true;
             }

@@ -406,7 +406,11 @@ public final class CompatibilityTable {
                             "encode start computeDeliverTimestamp"),
                     overrides(ROCKETMQ + OFFSETS, "encode"),
                     overrides(ROCKETMQ + "broker/offset/LmqConsumerOffsetManager", "encode"),
-                    overrides(ROCKETMQ + "remoting/Configuration", "update persist"),
+                    overrides(ROCKETMQ + "remoting/Configuration", "update persist getAllConfigsFormatString"),
+                    overrides(ROCKETMQ + "logging/ch/qos/logback/classic/turbo/TurboFilter", "decide"),
+                    overrides(
+                            ROCKETMQ + "logging/ch/qos/logback/classic/spi/LoggerContextListener",
+                            "isResetResistant onReset onStart onStop onLevelChange"),
                     overrides(ROCKETMQ + TIMER + "$TimerEnqueueGetService", "run"),
                     overrides(ROCKETMQ + TIMER + "$TimerDequeueGetService", "run"),
                     overrides(

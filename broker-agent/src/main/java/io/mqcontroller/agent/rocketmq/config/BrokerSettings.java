@@ -58,10 +58,6 @@ public record BrokerSettings(
     /** RocketMQ's is 5 s, and so long a slave that has nothing to copy stays out of the SyncStateSet after a switch. */
     private static final int HA_HEARTBEAT_MS = 1_000;
 
-    /** Keys of RocketMQ whose values hold a password or a secret. */
-    private static final Set<String> SECRET_KEYS =
-            Set.of("innerClientAuthenticationCredentials", "initAuthenticationUser", "socksProxyConfig");
-
     /**
      * Reads the file, and sets the system properties that RocketMQ's own launcher would.
      *
@@ -234,9 +230,8 @@ public record BrokerSettings(
         values.replace(
                 "enableBuildConsumeQueueConcurrently", Boolean.toString(store.isEnableBuildConsumeQueueConcurrently()));
         List<String> lines = new ArrayList<>(values.entrySet().stream()
-                .map(entry -> (SECRET_KEYS.contains(entry.getKey()) || Secrets.isAssignedIn(entry.getValue()))
-                                && !entry.getValue().matches("|\\{}")
-                        ? "# " + entry.getKey() + "=(not shown)"
+                .map(entry -> Secrets.isSecret(entry.getKey(), entry.getValue())
+                        ? "# " + entry.getKey() + "=" + Secrets.NOT_SHOWN
                         : BrokerConf.line(entry.getKey(), entry.getValue()))
                 .toList());
         if (!store.isMinimumWritten() && store.wantsAllInSync()) {

@@ -2,6 +2,8 @@ package io.mqcontroller.agent.rocketmq.config;
 
 import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.proto.config.BrokerConfEditor;
+import io.mqcontroller.proto.config.Secrets;
+import io.mqcontroller.proto.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Checks, writes and applies the changes of {@code mqadmin updateBrokerConfig}, each by its {@link KeyClass}.
- * RocketMQ would apply any key, and replace the file by all its values, unescaped.
+ * RocketMQ would apply any key, replace the file by all its values, unescaped, and show its secrets to any client.
  */
 @NullMarked
 public final class WrittenConfiguration extends Configuration {
@@ -48,6 +50,10 @@ public final class WrittenConfiguration extends Configuration {
         List<String> deferred = new ArrayList<>();
         try {
             for (String key : new TreeSet<>(request.stringPropertyNames())) {
+                if (request.getProperty(key).strip().equals(Secrets.NOT_SHOWN)) {
+                    // A dashboard writes back what it has read.
+                    continue;
+                }
                 KeyClass keyClass = acceptedClassOf(key);
                 String value = TypedValues.require(key, request.getProperty(key).strip(), settings.parts());
                 changes.put(key, value);
@@ -56,6 +62,9 @@ public final class WrittenConfiguration extends Configuration {
                 } else {
                     deferred.add(key);
                 }
+            }
+            if (changes.isEmpty()) {
+                return;
             }
             requireStart(changes);
             write(changes, deferred);
@@ -89,6 +98,7 @@ public final class WrittenConfiguration extends Configuration {
         Path file = settings.file();
         try {
             BrokerConfEditor.set(file, changes, keys);
+            Secrets.protect(file, new PrivateFiles(line -> LOG.info("agent: {}", line)));
         } catch (IOException e) {
             if (!deferred.isEmpty()) {
                 throw new IllegalArgumentException(
@@ -99,6 +109,25 @@ public final class WrittenConfiguration extends Configuration {
             LOG.error("cannot write " + file + ", so the change lasts only until a restart", e);
         }
         deferred.forEach(key -> LOG.warn("agent: the new value of {} takes effect at the next start", key));
+    }
+
+    /** The response to {@code mqadmin getBrokerConfig}. Plug-ins read their secrets from {@link #getAllConfigs}. */
+    @Override
+    public String getAllConfigsFormatString() {
+        // Only this call brings the values up to date.
+        super.getAllConfigsFormatString();
+        Properties all = getAllConfigs();
+        StringBuilder text = new StringBuilder();
+        for (String key : new TreeSet<>(all.stringPropertyNames())) {
+            String value = all.getProperty(key);
+            boolean wellFormed = keys.contains(key)
+                    || !settings.properties().containsKey(key)
+                    || Secrets.shownKey(key, value).equals(key);
+            if (wellFormed) {
+                text.append(key + "=" + Secrets.shownValue(key, value) + "\n");
+            }
+        }
+        return text.toString();
     }
 
     /** Writes nothing, because {@link #update} has written the changed keys. */

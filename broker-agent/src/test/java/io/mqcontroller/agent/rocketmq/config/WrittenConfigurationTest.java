@@ -142,6 +142,44 @@ class WrittenConfigurationTest {
         assertTrue(rejection(settings, "flushDiskType", "ASYNC_FLUSH").contains("cannot be written"));
     }
 
+    @Test
+    void noSecretIsShownAndItsPlaceholderChangesNothing() throws IOException {
+        String secrets = """
+                socksProxyConfig = {"0.0.0.0/0":{"password":"hunter2"}}
+                metricsGrpcExporterHeader = Authorization:hunter2
+                roleChangeCommand = /bin/echo hunter2
+                plugInPassword = hunter2
+                hunter2"}
+                """;
+        Files.writeString(file, MINIMAL + secrets);
+        BrokerSettings settings = start();
+        WrittenConfiguration configuration = WrittenConfiguration.of(settings);
+
+        String shown = configuration.getAllConfigsFormatString() + settings.lines(BrokerArguments.Print.ALL);
+        assertFalse(shown.contains("hunter2"), shown);
+        assertTrue(shown.contains("\ncontrollerAddr=127.0.0.1:9877\n"), shown);
+        assertEquals("hunter2", configuration.getAllConfigs().getProperty("plugInPassword"));
+
+        update(
+                settings,
+                "innerClientAuthenticationCredentials",
+                "(not shown)",
+                "metricsGrpcExporterHeader",
+                "(not shown)",
+                "regionId",
+                "east");
+        assertEquals(MINIMAL + secrets + "regionId = east\n", text());
+    }
+
+    @Test
+    void aNewSecretClosesTheFile() throws IOException {
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+
+        update(start(), "metricsGrpcExporterHeader", "Authorization:hunter2");
+
+        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+    }
+
     private BrokerSettings start() {
         return BrokerSettings.read(BrokerArguments.parse("-c", file.toString()));
     }

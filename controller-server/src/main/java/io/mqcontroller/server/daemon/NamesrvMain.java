@@ -1,6 +1,8 @@
 package io.mqcontroller.server.daemon;
 
 import io.mqcontroller.proto.config.ConfigFile;
+import io.mqcontroller.proto.config.Secrets;
+import io.mqcontroller.proto.files.PrivateFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,13 +29,12 @@ import java.util.function.Supplier;
  * {@code enableControllerInNamesrv=true}. Without that it is a plain name server. Exit codes: those of Apache's name server; 1
  * when the controller can't start, 2 when its configuration is wrong.
  *
- * <p>Runs on the class path of RocketMQ's installation, so it uses the JDK alone, and {@link ConfigFile}, which does likewise.
+ * <p>Runs on the class path of RocketMQ's installation, so it uses the JDK alone, and classes of {@code proto} that do likewise.
  */
 public final class NamesrvMain {
     /** System property with the class path of the controller; {@code DIR/*} stands for the jars of a folder. */
     public static final String CONTROLLER_PATH = "mqcontroller.path";
 
-    private static final String NAME_SERVER = "org.apache.rocketmq.namesrv.NamesrvStartup";
     private static final String CONTROLLER = "io.mqcontroller.server.daemon.EmbeddedController";
     private static final String SHORT_OPTION = "-c";
     private static final String LONG_OPTION = "--configFile";
@@ -49,9 +50,12 @@ public final class NamesrvMain {
             System.err.println("mqnamesrv: " + file.get() + " cannot be read: give a properties file with -c");
             System.exit(WRONG_CONFIGURATION);
         }
+        PrivateFiles files = new PrivateFiles(line -> System.err.println("mqnamesrv: " + line));
+        file.ifPresent(name -> Secrets.protect(Path.of(name), files));
+        files.closeRocketMqLogs();
         try {
             if (file.isEmpty() || !wantsController(Path.of(file.get()))) {
-                NamesrvCertificate.follow(call(NAME_SERVER, "main0", args));
+                NamesrvCertificate.follow(NamesrvStart.start(args, false));
                 return;
             }
         } catch (IllegalArgumentException e) {
@@ -61,8 +65,7 @@ public final class NamesrvMain {
         ClassLoader loader = controllerLoader(System.getProperty(CONTROLLER_PATH, ""));
         AtomicReference<Object> nameServer = new AtomicReference<>();
         Callable<AutoCloseable> controller = prepare(loader, file.get(), () -> routed(nameServer.get()));
-        // Not "main": that would start Apache's own controller as well.
-        nameServer.set(call(NAME_SERVER, "main0", args));
+        nameServer.set(NamesrvStart.start(args, true));
         NamesrvCertificate.follow(nameServer.get());
         try {
             AutoCloseable running = inside(loader, controller);
@@ -189,10 +192,6 @@ public final class NamesrvMain {
 
     private static Object get(Object from, String getter) throws ReflectiveOperationException {
         return from.getClass().getMethod(getter).invoke(from);
-    }
-
-    private static Object call(String type, String method, String[] args) throws ReflectiveOperationException {
-        return Class.forName(type).getMethod(method, String[].class).invoke(null, (Object) args);
     }
 
     private static void stop(AutoCloseable controller) {

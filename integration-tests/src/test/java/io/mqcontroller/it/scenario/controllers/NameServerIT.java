@@ -22,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
@@ -31,6 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Three name servers, each with a controller in its process, as the deployment document of RocketMQ shows them. */
 class NameServerIT {
     private static final int GET_ROUTE = 105;
+    private static final int UPDATE_NAMESRV_CONFIG = 318;
+    private static final int GET_NAMESRV_CONFIG = 319;
 
     @TempDir
     Path folder;
@@ -79,6 +82,41 @@ class NameServerIT {
 
             assertTrue(!listens(controllerPort) && Files.notExists(folder.resolve("store")), () -> process.tail(20));
             assertTrue(process.isRunning());
+        }
+    }
+
+    @Test
+    void noClientOfTheNameServerReadsOrChangesTheControllersKeys() throws IOException {
+        int port = Ports.free();
+        String configuration = """
+                listenPort=%d
+                enableControllerInNamesrv=true
+                controllerDLegerGroup=g
+                controllerDLegerSelfId=n0
+                controllerDLegerPeers=n0-127.0.0.1:%d
+                httpListenPort=%d
+                diskReserveMegabytes=1
+                authenticationEnabled=true
+                initAuthenticationUser={"username":"admin","password":"a-secret-of-the-controller"}
+                """.formatted(port, Ports.free(), Ports.free());
+        Path file = Files.writeString(folder.resolve("namesrv.conf"), configuration);
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+        try (ManagedProcess _ = startWith(file)) {
+            Awaitility.await("the name server listens").atMost(Patience.of(60)).until(() -> listens(port));
+            try (ControllerClient names = new ControllerClient("127.0.0.1:" + port, 60_000)) {
+                String change = "authenticationEnabled=false\norderMessageEnable=true\n";
+                assertEquals(
+                        0, names.call(UPDATE_NAMESRV_CONFIG, Map.of(), change).code());
+
+                String shown = String.valueOf(
+                        names.call(GET_NAMESRV_CONFIG, Map.of(), "").body());
+                assertTrue(shown.contains("orderMessageEnable=true") && !shown.contains("a-secret"), shown);
+            }
+            assertEquals(configuration, Files.readString(file));
+            assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+            assertEquals(
+                    "rwx------",
+                    PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("namesrv"))));
         }
     }
 

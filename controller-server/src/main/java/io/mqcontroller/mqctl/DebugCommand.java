@@ -20,6 +20,7 @@ import io.mqcontroller.proto.controller.DiagnosticsRequest;
 import io.mqcontroller.proto.controller.DiagnosticsText;
 import io.mqcontroller.proto.controller.OperatorRequest;
 import io.mqcontroller.proto.controller.StatusCode;
+import io.mqcontroller.proto.files.PrivateFiles;
 import io.mqcontroller.wire.Version;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
@@ -31,7 +32,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -150,8 +150,7 @@ final class DebugCommand extends CommandGroup {
         }
 
         private void write(Map<String, String> texts) throws CallException {
-            try (OutputStream out =
-                            Files.newOutputStream(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+            try (OutputStream out = Files.newOutputStream(Files.createFile(file, PrivateFiles.OWNER_ONLY));
                     ZipOutputStream zip = new ZipOutputStream(out, StandardCharsets.UTF_8)) {
                 for (Map.Entry<String, String> text : texts.entrySet()) {
                     zip.putNextEntry(new ZipEntry(text.getKey()));

@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -268,6 +269,7 @@ class InspectionCommandsTest {
     void aBundleHasWhatCouldBeHadAndNamesTheRest() throws IOException {
         Path file = folder.resolve("bundle.zip");
         assertEquals(0, ctl.run("debug", "bundle", "--to", file.toString()));
+        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
         try (ZipFile zip = new ZipFile(file.toFile())) {
             String status =
                     new String(zip.getInputStream(zip.getEntry("status.json")).readAllBytes(), StandardCharsets.UTF_8);

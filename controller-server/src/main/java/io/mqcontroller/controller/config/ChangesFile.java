@@ -3,6 +3,7 @@ package io.mqcontroller.controller.config;
 import io.mqcontroller.proto.files.FileSync;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -35,6 +36,11 @@ record ChangesFile(Path path) {
             }
         } catch (NoSuchFileException e) {
             return changes;
+        } catch (AccessDeniedException e) {
+            // Another user's "mqctl -c" needs no changes, and a controller cannot open a store that it cannot enter.
+            if (Files.isExecutable(path.toAbsolutePath().getParent())) {
+                throw e;
+            }
         }
         return changes;
     }

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -68,6 +69,7 @@ public final class RestoredStore {
         }
         Files.createDirectories(config.store());
         write(unfinished, new StoreOwner(config.raftCluster(), config.self()), snapshot);
+        Files.setPosixFilePermissions(unfinished, PosixFilePermissions.fromString("rwx------"));
         giveToOwnerOf(outermostNew.getParent(), outermostNew);
         FileSync.publish(unfinished, store);
     }

@@ -2,6 +2,7 @@ package io.mqcontroller.mqctl.snapshot;
 
 import com.google.protobuf.ByteString;
 import io.mqcontroller.proto.files.FileSync;
+import io.mqcontroller.proto.files.PrivateFiles;
 import io.mqcontroller.proto.snapshot.ClusterSnapshotHeader;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
+import java.util.Set;
 
 /**
  * Writes a snapshot file atomically: to a temporary file beside it, which is renamed once it is complete and synced.
@@ -32,8 +34,10 @@ public final class SnapshotWriter implements AutoCloseable {
         }
         this.file = file;
         unfinished = file.resolveSibling(file.getFileName() + ".unfinished");
+        // What an interrupted command has left would keep its mode.
+        Files.deleteIfExists(unfinished);
         channel = FileChannel.open(
-                unfinished, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING);
+                unfinished, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), PrivateFiles.OWNER_ONLY);
         out = new DigestOutputStream(Channels.newOutputStream(channel), digest);
         out.write(ClusterSnapshot.magic());
         header.writeDelimitedTo(out);

@@ -4,6 +4,7 @@ import io.mqcontroller.controller.config.ConfigLoader;
 import io.mqcontroller.controller.config.ConfigLoader.Loaded;
 import io.mqcontroller.controller.config.InvalidConfigException;
 import io.mqcontroller.controller.config.Settings;
+import io.mqcontroller.proto.config.Secrets;
 import io.mqcontroller.raft.core.LogDamagedException;
 import io.mqcontroller.server.console.PasswordHash;
 import io.mqcontroller.wire.Version;
@@ -102,6 +103,9 @@ public final class ControllerMain implements Callable<Integer> {
             return OK;
         }
         chooseLogFormat(loaded);
+        if (file != null) {
+            Secrets.protect(file, ControllerStore.PRIVATE_FILES);
+        }
         return run(loaded);
     }
 

@@ -1,6 +1,7 @@
 package io.mqcontroller.server.daemon;
 
 import io.mqcontroller.controller.config.ControllerConfig;
+import io.mqcontroller.proto.files.PrivateFiles;
 import io.mqcontroller.raft.core.Configuration;
 import io.mqcontroller.raft.core.ConfiguredMember;
 import io.mqcontroller.raft.core.NodeId;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -23,6 +25,12 @@ import org.slf4j.LoggerFactory;
 /** Opens the store of a controller, and reads from it what the first start needs. */
 final class ControllerStore {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerStore.class);
+
+    static final PrivateFiles PRIVATE_FILES = new PrivateFiles(line -> LOG.warn("event=file_mode what=\"{}\"", line));
+
+    /** The entries of a store, with their drafts and what a repair has set aside. */
+    private static final Pattern ENTRY =
+            Pattern.compile("(raft|history|reserve|tls|authentication-in-force|changed-at-run-time)([.-].*)?");
 
     private ControllerStore() {}
 
@@ -33,6 +41,7 @@ final class ControllerStore {
      */
     static SelfRepairingLogStore open(ControllerConfig config, DiskReserve reserve) throws IOException {
         Files.createDirectories(config.store());
+        PRIVATE_FILES.closeDirectory(config.store(), ENTRY.asMatchPredicate());
         try {
             return open(config);
         } catch (DiskFullException noRoom) {

@@ -21,6 +21,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -120,6 +121,11 @@ class ClusterSnapshotTest {
         Files.write(file, newer);
         IOException refused = assertThrows(IOException.class, () -> ClusterSnapshot.read(file));
         assertTrue(refused.getMessage().contains("version 2"), refused.getMessage());
+    }
+
+    @Test
+    void onlyItsOwnerCanReadIt() throws IOException {
+        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
     }
 
     @Test

@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,6 +69,10 @@ class RestoredStoreTest {
         assertEquals(Optional.empty(), RestoredStore.hindrance(config, snapshot("0a")));
         RestoredStore.make(config, snapshot("0a"));
         assertTrue(RestoredStore.hindrance(config, snapshot("0a")).orElseThrow().contains("already"));
+        assertEquals(
+                "rwx------",
+                PosixFilePermissions.toString(
+                        Files.getPosixFilePermissions(config.store().resolve("raft"))));
 
         try (RocksLogStore store = open(config)) {
             RecoveredState recovered = store.recover();

@@ -51,7 +51,7 @@ abstract class SecurityFilesCommand extends SessionCommand {
             names = "--require-tls",
             negatable = true,
             description =
-                    "Make brokers and name servers reject clients without TLS. Default: as in the existing files, or else off.")
+                    "Make brokers and name servers reject clients without TLS. Default: on for a new cluster, and otherwise as in its files.")
     private @Nullable Boolean requireTls;
 
     private final String kind;
@@ -76,6 +76,11 @@ abstract class SecurityFilesCommand extends SessionCommand {
                             + " quotes, backslashes and dollar signs");
         }
         try {
+            if (requireTls == null
+                    && existingBrokerFiles().isEmpty()
+                    && nameServerEnvironment(folder).isEmpty()) {
+                requireTls = true;
+            }
             List<Path> written = write(cluster, folder);
             List<Path> changed = written.stream()
                     .filter(place -> folder.changed().stream().anyMatch(file -> file.startsWith(place)))
@@ -214,11 +219,15 @@ abstract class SecurityFilesCommand extends SessionCommand {
 
     /** A new group follows the name servers, which all its clients use. */
     private static boolean requiredTls(CertificateFolder folder, String directory, String file) throws IOException {
-        Optional<String> ofNameServers = folder.read(RoleUri.NAME_SERVER, NAME_SERVER_ENVIRONMENT);
+        Optional<String> ofNameServers = nameServerEnvironment(folder);
         return folder.read(directory, file)
                 .or(() -> ofNameServers)
                 .orElse("")
                 .lines()
                 .anyMatch(line -> !line.strip().startsWith("#") && line.contains(ENFORCING));
+    }
+
+    private static Optional<String> nameServerEnvironment(CertificateFolder folder) throws IOException {
+        return folder.read(RoleUri.NAME_SERVER, NAME_SERVER_ENVIRONMENT);
     }
 }

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs {@code mqctl security update} on the directory of {@code mqctl security init}. */
 @NullMarked
@@ -93,23 +95,47 @@ class SecurityUpdateTest {
     }
 
     @Test
-    void requiredTlsStaysAndReachesNewGroupsUntilItIsTurnedOff() throws IOException {
-        String permissive = "JAVA_OPT_EXT=-Dtls.config.file=" + secured.resolve("namesrv/tls.properties") + "\n";
-        assertEquals(permissive, text("namesrv/namesrv.env"));
+    void aNewClusterRequiresTlsAndAnExistingOneKeepsItsMode() throws IOException {
+        addGroupAndAssertTls("b", true);
 
-        assertEquals(0, run("update", "--days=10", "--require-tls").exitCode());
+        assertEquals(
+                0,
+                run("update", "--days=10", "--no-require-tls", "--broker=" + template("a"))
+                        .exitCode());
+        addGroupAndAssertTls("c", false);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"init,--days=10,true", "init,--require-tls,true", "init,--no-require-tls,false", "update,--days=10,true"
+    })
+    void onlyAnOptionLetsANewDirectoryAcceptPlaintext(String command, String option, boolean required)
+            throws IOException {
+        Files.move(secured, home.resolve("another-cluster"));
+
+        assertEquals(0, run(command, option).exitCode());
+
+        assertEquals(required, text("namesrv/namesrv.env").contains("enforcing"));
+        assertEquals(required, text("group-DefaultCluster-a/broker.env").contains("enforcing"));
+    }
+
+    private void addGroupAndAssertTls(String group, boolean required) throws IOException {
         assertTrue(run("update", "--days=10").text().contains("is up to date"));
-        Files.writeString(home.resolve("a.conf"), "brokerName=b\n");
+        Files.writeString(home.resolve("a.conf"), "brokerName=" + group + "\n");
         assertEquals(0, run("add-group").exitCode());
 
+        String expected = required
+                ? "JAVA_OPT_EXT=\".* -Dtls.server.mode=enforcing\"\n"
+                : "JAVA_OPT_EXT=-Dtls.config.file=\\S+\n";
         for (String file : List.of(
-                "namesrv/namesrv.env", "group-DefaultCluster-a/broker.env", "group-DefaultCluster-b/broker.env")) {
-            assertTrue(text(file).matches("JAVA_OPT_EXT=\".* -Dtls.server.mode=enforcing\"\n"), text(file));
+                "namesrv/namesrv.env",
+                "group-DefaultCluster-a/broker.env",
+                "group-DefaultCluster-" + group + "/broker.env")) {
+            assertTrue(text(file).matches(expected), text(file));
         }
+    }
 
-        assertEquals(0, run("update", "--days=10", "--no-require-tls").exitCode());
-        assertEquals(permissive, text("namesrv/namesrv.env"));
-        assertFalse(text("group-DefaultCluster-b/broker.env").contains("enforcing"));
+    private Path template(String group) throws IOException {
+        return Files.writeString(home.resolve("other.conf"), "brokerName=" + group + "\n");
     }
 
     @Test

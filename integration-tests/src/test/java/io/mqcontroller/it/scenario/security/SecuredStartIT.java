@@ -91,12 +91,15 @@ class SecuredStartIT {
                 () -> Files.readString(companionLog).contains("master is " + slave.address()));
 
         AdminTool admin = new AdminTool(RELEASE, folder, Host.LOCAL.at(nameServerPort));
+        String plaintext = admin.run("getBrokerConfig", "-b", slave.address());
+        assertTrue(plaintext.contains("Remoting") && !plaintext.contains("CODE: "), plaintext);
+        admin.withTls(files.resolve("operator-admin/tls.properties"));
         String unsigned = admin.run("getBrokerConfig", "-b", slave.address());
         assertTrue(unsigned.contains("CODE: " + Stranger.NO_PERMISSION), unsigned);
         Path tools =
                 Files.createDirectories(folder.resolve("home-mqadmin/conf")).resolve("tools.yml");
         Files.copy(files.resolve("operator-admin/tools.yml"), tools);
-        String sent = send(admin.withTls(files.resolve("operator-admin/tls.properties")));
+        String sent = send(admin);
         assertTrue(sent.contains("SEND_OK"), sent);
         assertFalse(slave.hasLogged("rejects this broker's"), slave::describe);
     }
@@ -153,7 +156,7 @@ class SecuredStartIT {
                 ApacheCommand.of(
                         RELEASE,
                         folder.resolve("home-namesrv"),
-                        SMALL + " " + read("namesrv/namesrv.env").get("JAVA_OPT_EXT"),
+                        SMALL + " " + javaOptions("namesrv/namesrv.env"),
                         "namesrv.NamesrvStartup",
                         "-c",
                         conf.toString()),
@@ -168,8 +171,12 @@ class SecuredStartIT {
         Broker broker = new Broker(RELEASE, Host.LOCAL, name, folder, read(group + "broker.conf"));
         brokers.add(broker);
         broker.use(BrokerKind.WITH_AGENT);
-        broker.addJvmOption(read(group + "broker.env").get("JAVA_OPT_EXT"));
+        broker.addJvmOption(javaOptions(group + "broker.env"));
         broker.start();
+    }
+
+    private String javaOptions(String file) throws IOException {
+        return read(file).get("JAVA_OPT_EXT").replace("\"", "");
     }
 
     private Map<String, String> read(String file) throws IOException {

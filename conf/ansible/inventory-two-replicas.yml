@@ -7,7 +7,6 @@ all:
     ansible_pipelining: true
     mqcontroller_archive: mqcontroller-0.8.0.tar.gz
     mqcontroller_rocketmq_archive: https://archive.apache.org/dist/rocketmq/5.5.1/rocketmq-all-5.5.1-bin-release.zip
-    mqcontroller_require_tls: true
 controllers:
   hosts:
     10.0.0.1: {mqcontroller_id: n0}

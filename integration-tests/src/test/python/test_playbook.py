@@ -32,7 +32,7 @@ class PlaybookTest(unittest.TestCase):
             'lists': ['controllers', 'nameservers', 'brokers'], 'inventory': self.desk / file, 'inventory_sources': [], 'home': HOME,
             'archive': 'a.tar', 'archive_checksum': '', 'rocketmq_archive': 'r.zip', 'rocketmq_archive_checksum': '',
             'java_home': '', 'packages': [], 'state_dir': '', 'cluster': 'C', 'controller_group': 'g', 'operators': ['admin'], 'wait_minutes': 1, 'restore': '',
-            'certificate_days': 1,
+            'certificate_days': 1, 'require_tls': '',
             'controller_dir': f'{self.desk}/controller', 'broker_dir': f'{self.desk}/broker', 'fail_unconfirmed_sends': '',
             **{f'{kind}_settings': {} for kind in ('controller', 'namesrv', 'broker', 'kernel')},
             **{f'{kind}_java_opts': '' for kind in ('controller', 'namesrv', 'broker')},
@@ -130,7 +130,7 @@ class PlaybookTest(unittest.TestCase):
             self.assertEqual(packages, inspection.java_packages(release))
 
     def test_a_second_broker_shares_no_file_with_the_first(self):
-        inventory = self.inventory([1, 2], second_group='b', require_tls=True)
+        inventory = self.inventory([1, 2], second_group='b')
         self.assertEqual([], list(checks.inventory_problems(inventory)))
         self.assertEqual(['h1:10921', 'h2:10921'], [broker.endpoint for broker in inventory.replicas('b')])
         rendered = self.render(inventory)
@@ -140,7 +140,7 @@ class PlaybookTest(unittest.TestCase):
         self.assertEqual(self.render(self.inventory([1, 2])).digests['broker'], rendered.digests['broker'])
 
     def test_brokers_that_would_share_a_group_a_port_or_a_directory_are_rejected(self):
-        inventory = self.inventory(second_group='a', require_tls=True, broker_settings={'haListenPort': 7, 'storePathCommitLog': '/log'})
+        inventory = self.inventory(second_group='a', broker_settings={'haListenPort': 7, 'storePathCommitLog': '/log'})
         for text in ('in one group', 'need port 7', 'would use /log'):
             self.assert_reports(text, checks.inventory_problems(inventory))
 
@@ -207,6 +207,12 @@ class PlaybookTest(unittest.TestCase):
         self.assertFalse(is_allowed('/old', 'permissive', '/new', 'enforcing'))
         self.assertFalse(is_allowed('/new', 'enforcing', '/old', 'enforcing'))
         self.assertFalse(is_allowed('/new', 'enforcing', '/new', 'false'))
+
+    def test_only_the_inventory_changes_whether_clients_need_tls(self):
+        for wanted, options in (('', []), (True, ['--require-tls']), (False, ['--no-require-tls'])):
+            with mock.patch.object(plan, 'run', return_value='{"changed": []}') as run:
+                plan.generate_secrets(self.inventory(require_tls=wanted), self.desk, self.desk / 'secured')
+            self.assertEqual(options, [word for word in map(str, run.call_args.args) if word.endswith('require-tls')])
 
     def test_the_order_of_hosts_changes_nothing(self):
         self.assertEqual(self.render(self.inventory()).contents, self.render(self.inventory([3, 1, 2])).contents)

@@ -17,8 +17,9 @@ mqcontroller_operators: [admin]
 # A run renews the certificates that expire within 30 days.
 mqcontroller_certificate_days: 825
 
-# The sample inventory turns it on. Brokers and name servers then reject clients without TLS.
-mqcontroller_require_tls: false
+# Whether brokers and name servers reject clients without TLS: true or false. By default a new cluster does, and an installed one keeps
+# the mode that its state directory records.
+mqcontroller_require_tls: ""
 
 # Keys that are added to the configuration files. A broker's replace those of conf/broker-safe.conf in mqcontroller_archive.
 mqcontroller_controller_settings: {}

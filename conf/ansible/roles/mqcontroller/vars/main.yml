@@ -23,7 +23,7 @@ mqcontroller_variables:
   controller_group: "{{ mqcontroller_controller_group }}"
   operators: "{{ mqcontroller_operators }}"
   certificate_days: "{{ mqcontroller_certificate_days }}"
-  require_tls: "{{ mqcontroller_require_tls | bool }}"
+  require_tls: "{{ '' if mqcontroller_require_tls in ['', none] else mqcontroller_require_tls | bool }}"
   # An inventory may still set this variable instead of the broker's key failUnconfirmedSends.
   fail_unconfirmed_sends: "{{ mqcontroller_fail_unconfirmed_sends | bool if mqcontroller_fail_unconfirmed_sends is defined else '' }}"
   controller_settings: "{{ mqcontroller_controller_settings }}"

@@ -83,7 +83,10 @@ def generate_secrets(inventory, scratch, secured):
         TOKEN: inventory.token(),
     }
     write(scratch / 'controller.conf', format_settings({key: value for key, value in settings.items() if value != ''}))
-    options = [f'--operator={name}' for name in common.operators] + ['--require-tls' if common.require_tls else '--no-require-tls']
+    options = [f'--operator={name}' for name in common.operators]
+    # Without either option, mqctl requires TLS in a new directory, and keeps the mode of an existing one.
+    if common.require_tls != '':
+        options.append('--require-tls' if common.require_tls else '--no-require-tls')
     for broker in (inventory.replicas(group)[0] for group in inventory.groups):
         write(scratch / broker.holder, format_settings(broker.identity))
         options.append(f'--broker={scratch / broker.holder}')

@@ -69,7 +69,6 @@ class RetentionHoldTest extends RetentionScenario {
     void aStoreWithAnExpiredFileAPendingRetryAndASavedRangeStarts() throws Exception {
         append(TopicValidator.RMQ_SYS_SCHEDULE_TOPIC, Map.of());
         fillUntil(fileBytes);
-        awaitDispatch();
         new SavedRanges(store).saveRange(0, 100, Instant.now());
         age(0, 73);
         timer.shutdown();
@@ -185,7 +184,6 @@ class RetentionHoldTest extends RetentionScenario {
         fillUntil(fileBytes);
         append(topic, properties);
         fillUntil(3 * fileBytes);
-        awaitDispatch();
         for (int i = 0; i < 3; i++) {
             age(i, 40 - 5 * i);
         }

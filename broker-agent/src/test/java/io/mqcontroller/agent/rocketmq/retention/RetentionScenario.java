@@ -47,6 +47,7 @@ abstract class RetentionScenario extends BrokerScenario implements Retention.Rep
     @BeforeEach
     void startServices() throws IOException {
         store.getMessageStoreConfig().setTimerFlushIntervalMs(60_000);
+        store.getMessageStoreConfig().setFlushIntervalCommitLog(50);
         fileBytes = store.getMessageStoreConfig().getMappedFileSizeCommitLog();
         timer = new TimerMessageStore(
                 store,
@@ -121,7 +122,6 @@ abstract class RetentionScenario extends BrokerScenario implements Retention.Rep
     /** Writes until the log has so many full files, and lets them expire. */
     void fillAndAge(int files) {
         fillUntil(files * fileBytes);
-        awaitDispatch();
         IntStream.range(0, files).forEach(file -> age(file, 73));
         // The timer looks four times a second.
         StoreReplica.within("the timer has seen the log").until(() -> {
@@ -149,6 +149,10 @@ abstract class RetentionScenario extends BrokerScenario implements Retention.Rep
             assertTrue(store.putMessage(StoreReplica.message("x".repeat(2_000), Map.of()))
                     .isOk());
         }
+        awaitDispatch();
+        // RocketMQ skips the deletion of a file that it is flushing. One that expires in practice was flushed long ago.
+        long lastFile = store.getMaxPhyOffset() / fileBytes * fileBytes;
+        StoreReplica.within("the full files are flushed").until(() -> store.getFlushedWhere() >= lastFile);
     }
 
     /** Runs each job and RocketMQ's deletion, then reports what they have deleted. Returns where the log begins. */

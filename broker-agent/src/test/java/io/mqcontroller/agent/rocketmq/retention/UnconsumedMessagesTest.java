@@ -112,7 +112,6 @@ class UnconsumedMessagesTest extends RetentionScenario {
     @Test
     void aForcedDeletionIsReportedWithoutWhatWasConsumedJustBefore() {
         fillUntil(fileBytes);
-        awaitDispatch();
         commit("slow", TOPIC, 0);
         long end = firstIn(1);
         store.getMessageStoreConfig().setCleanFileForciblyEnable(true);

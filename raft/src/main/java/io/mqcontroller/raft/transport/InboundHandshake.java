@@ -143,7 +143,7 @@ final class InboundHandshake {
             return;
         }
         boolean older = known && link.get().lacks(PeerProof.DIALLER_FIRST);
-        if (!security.demandsProof()) {
+        if (!security.demandsProof() && security.distrustOf(ctx.channel()).isEmpty()) {
             admission.decide(hello, onLoop(refusal -> replyBeforeProof(refusal, older, true)));
         } else if (older) {
             admission.preview(hello, onLoop(refusal -> replyBeforeProof(refusal, true, false)));
@@ -184,9 +184,16 @@ final class InboundHandshake {
     /** @param fault of a peer that has not proved itself */
     private void onAuthentication(boolean proved, String fault) {
         authenticated = proved;
+        Optional<String> distrust = proved ? Optional.empty() : security.distrustOf(ctx.channel());
         if (admitted) {
             step = Step.DONE;
             security.onAccepted(ctx.channel(), peer(), proved);
+        } else if (distrust.isPresent()) {
+            security.onAccepted(ctx.channel(), peer(), false);
+            refuseUnauthenticated(
+                    "the peer that calls itself " + RefusalLog.said(hello.getNodeId()) + " is rejected: "
+                            + distrust.get(),
+                    distrust.get());
         } else if (!proved && security.demandsProof()) {
             security.onAccepted(ctx.channel(), peer(), false);
             refuseUnauthenticated(

@@ -103,7 +103,8 @@ final class InboundPeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
                         ctx.alloc(),
                         PeerFrame.newBuilder()
                                 .setPong(Pong.newBuilder()
-                                        .setNumber(frame.getPing().getNumber()))
+                                        .setNumber(frame.getPing().getNumber())
+                                        .putAllMembers(links.addresses()))
                                 .build()));
             }
         } else if (frame.getKindCase() == PeerFrame.KindCase.APPLICATION) {

@@ -17,8 +17,10 @@ import io.netty.channel.ChannelPromise;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * The dialling end of a peer's connection: says hello, waits for the answer, then pings the peer at intervals. Over a
@@ -36,6 +38,7 @@ final class OutboundPeerHandler extends ChannelDuplexHandler {
     private long submittedBytes;
     private long takenBytes;
     private long pings;
+    private boolean welcomed;
     private boolean challenged;
     private ScheduledFuture<?> pinging;
     private String reason = "the connection was closed by the peer";
@@ -120,6 +123,9 @@ final class OutboundPeerHandler extends ChannelDuplexHandler {
                 prove(ctx, frame.getChallenge().getChallenge());
             } else if (frame.hasHelloReply()) {
                 onHelloReply(ctx, frame.getHelloReply());
+            } else if (frame.hasPong() && welcomed) {
+                security.onMembersOfPeer(frame.getPong().getMembersMap().entrySet().stream()
+                        .collect(Collectors.toMap(member -> new NodeId(member.getKey()), Map.Entry::getValue)));
             }
         } finally {
             ReferenceCountUtil.release(payload);
@@ -154,6 +160,7 @@ final class OutboundPeerHandler extends ChannelDuplexHandler {
             prove(ctx, reply.getChallenge());
         }
         if (reply.getRefusal().isEmpty()) {
+            welcomed = true;
             link.onReady(ctx.channel(), new HashSet<>(reply.getCapabilitiesList()), !reply.getReplacesLost());
         } else {
             link.onRefused(ctx.channel(), reply.getRefusalKind());

@@ -12,4 +12,12 @@ final class PeerAddress {
         int comma = text.indexOf(',');
         return HostPort.read(comma < 0 ? text : text.substring(0, comma)).map(HostPort::unresolved);
     }
+
+    /** The local address for a connection to a peer, as Netty takes it: null lets the system choose. */
+    static InetSocketAddress sourceFor(InetSocketAddress peer, PeerSecurity security) {
+        return Optional.ofNullable(peer.getAddress())
+                .flatMap(security::sourceFor)
+                .map(own -> new InetSocketAddress(own, 0))
+                .orElse(null);
+    }
 }

@@ -254,6 +254,7 @@ final class PeerLink {
                                 .addLast(new OutboundPeerHandler(settings, peer, PeerLink.this, security));
                     }
                 })
+                .localAddress(PeerAddress.sourceFor(resolved, security))
                 .connect(resolved);
         channel = Optional.of(connecting.channel());
         connecting.addListener(done -> {

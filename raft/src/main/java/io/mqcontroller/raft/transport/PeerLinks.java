@@ -1,5 +1,6 @@
 package io.mqcontroller.raft.transport;
 
+import io.mqcontroller.proto.config.Addresses;
 import io.mqcontroller.raft.core.NodeId;
 import java.net.InetSocketAddress;
 import java.util.Collections;
@@ -145,6 +146,16 @@ final class PeerLinks implements AutoCloseable {
             moved.add(settings.self());
         }
         return moved;
+    }
+
+    /** The other members of the configuration, as {@code host:port} by id. */
+    Map<String, String> addresses() {
+        Map<String, String> addresses = new TreeMap<>();
+        named.forEach((peer, link) -> {
+            InetSocketAddress address = link.addresses().first();
+            addresses.put(peer.value(), Addresses.of(address.getHostString(), address.getPort()));
+        });
+        return addresses;
     }
 
     SortedSet<NodeId> without(String capability) {

@@ -61,6 +61,7 @@ final class PeerQuestion extends SimpleChannelInboundHandler<ByteBuf> {
                                 .addLast(new PeerQuestion(settings, wanted, security, incarnation));
                     }
                 })
+                .localAddress(PeerAddress.sourceFor(resolved, security))
                 .connect(resolved);
         connecting.addListener(done -> {
             if (!done.isSuccess()) {

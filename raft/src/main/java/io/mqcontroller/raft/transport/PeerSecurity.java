@@ -2,7 +2,9 @@ package io.mqcontroller.raft.transport;
 
 import io.mqcontroller.raft.core.NodeId;
 import io.netty.channel.Channel;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -34,6 +36,19 @@ public interface PeerSecurity {
     default boolean demandsProof() {
         return false;
     }
+
+    /** Why a peer that has proved nothing is rejected for its host, although no proof is demanded. The peer is told this. */
+    default Optional<String> distrustOf(Channel channel) {
+        return Optional.empty();
+    }
+
+    /** The local address from which to dial this one; empty: the system chooses. */
+    default Optional<InetAddress> sourceFor(InetAddress peer) {
+        return Optional.empty();
+    }
+
+    /** Told repeatedly the {@code host:port} of the members that a dialled peer knows. It may know newer ones than this member. */
+    default void onMembersOfPeer(Map<NodeId, String> addresses) {}
 
     /** Told once for each accepted connection whether the member has proved who it is. */
     default void onAccepted(Channel channel, NodeId peer, boolean proved) {}

@@ -13,7 +13,7 @@ final class RefusalLog {
     private static final int MAX_REASONS = 16;
 
     private static final Logger LOG = LoggerFactory.getLogger(RefusalLog.class);
-    private static final int MAX_SAID_CHARS = 128;
+    private static final int MAX_SAID_CHARS = 400;
 
     private final LogLimiter limiter = new LogLimiter(MAX_REASONS, 60_000);
 

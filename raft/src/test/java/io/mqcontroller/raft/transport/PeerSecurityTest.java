@@ -9,6 +9,7 @@ import io.mqcontroller.raft.core.Message;
 import io.mqcontroller.raft.core.NodeId;
 import io.netty.channel.Channel;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,7 +18,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -107,6 +110,11 @@ class PeerSecurityTest {
 
     /** Lets n0 send to n1, and returns what n1 received. */
     private Received talk(PeerSecurity dialling, PeerSecurity accepting, Received atN0) throws IOException {
+        return talk(dialling, accepting, atN0, () -> accepting.demandsProof() && accepted.contains(false));
+    }
+
+    private Received talk(PeerSecurity dialling, PeerSecurity accepting, Received atN0, BooleanSupplier rejected)
+            throws IOException {
         Received atN1 = new Received();
         NettyTransport n1 = transport(N1, N0, 1, atN1, accepting);
         PeerListener listener = PeerListener.listen(InetSocketAddress.createUnresolved("127.0.0.1", 0), n1, loops);
@@ -114,9 +122,68 @@ class PeerSecurityTest {
         NettyTransport n0 = transport(N0, N1, listener.port(), atN0, dialling);
         await().atMost(Duration.ofSeconds(20)).until(() -> {
             n0.send(N1, GREETING);
-            return !atN1.messages.isEmpty() || accepting.demandsProof() && accepted.contains(false);
+            return !atN1.messages.isEmpty() || rejected.getAsBoolean();
         });
         return atN1;
+    }
+
+    /** Trusts 127.0.0.2 alone, and dials from the given address. */
+    private final class ByHost implements PeerSecurity {
+        private final Map<NodeId, String> reported = new ConcurrentHashMap<>();
+        private final String source;
+        private final Optional<String> secret;
+
+        ByHost(String source, Optional<String> secret) {
+            this.source = source;
+            this.secret = secret;
+        }
+
+        @Override
+        public Optional<String> secret() {
+            return secret;
+        }
+
+        @Override
+        public Optional<String> distrustOf(Channel channel) {
+            return Optional.of("not trusted")
+                    .filter(any -> !channel.remoteAddress().toString().startsWith("/127.0.0.2:"));
+        }
+
+        @Override
+        public Optional<InetAddress> sourceFor(InetAddress peer) {
+            return Optional.of(InetAddress.ofLiteral(source));
+        }
+
+        @Override
+        public void onMembersOfPeer(Map<NodeId, String> addresses) {
+            reported.putAll(addresses);
+        }
+
+        @Override
+        public void onAccepted(Channel channel, NodeId peer, boolean proved) {
+            accepted.add(proved);
+        }
+    }
+
+    @Test
+    void aMemberDialsFromItsTrustedAddressAndLearnsWhomItsPeerKnows() throws Exception {
+        ByHost dialling = new ByHost("127.0.0.2", Optional.empty());
+        Received atN1 = talk(dialling, new ByHost("127.0.0.1", Optional.empty()), new Received());
+
+        assertEquals(N0, atN1.messages.peek());
+        await().atMost(Duration.ofSeconds(20)).until(() -> dialling.reported.equals(Map.of(N0, "127.0.0.1:1")));
+    }
+
+    @Test
+    void anUntrustedHostNeedsTheSecret() throws Exception {
+        ByHost accepting = new ByHost("127.0.0.1", Optional.of("s"));
+        ByHost stranger = new ByHost("127.0.0.3", Optional.of("guess"));
+        Received atN0 = new Received();
+        Received atN1 = talk(stranger, accepting, atN0, () -> accepted.size() >= 2);
+        assertTrue(atN1.messages.isEmpty() && atN0.welcomes.isEmpty() && stranger.reported.isEmpty());
+
+        Received withSecret = talk(new ByHost("127.0.0.3", Optional.of("s")), accepting, new Received());
+        assertEquals(N0, withSecret.messages.peek());
     }
 
     @Test

@@ -28,6 +28,8 @@ public record AccessSettings(
     /** Whether requests without the right to them are refused. */
     public enum Demand {
         FALSE,
+        /** Except for those of trusted hosts, and those that every host may send. */
+        PROTECTED,
         /** Except for those of registered replicas during a grace period. */
         TRUE,
         /** At once. */

@@ -47,6 +47,10 @@ public final class LiveConfig implements ConfigurationAccess {
                 .isPresent();
     }
 
+    public HostList trustedHosts() {
+        return values.find(Settings.TRUSTED_HOSTS).orElse(HostList.EMPTY);
+    }
+
     /** Has {@code listener} called after each change, on the thread that made it; called once, before any change. */
     public void whenChanged(Consumer<Changed> listener) {
         this.listener = listener;

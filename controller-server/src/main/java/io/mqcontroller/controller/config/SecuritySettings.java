@@ -124,10 +124,10 @@ final class SecuritySettings {
     static final Setting<AccessSettings.Demand> AUTHENTICATION = ACCESS_KEYS.add(
             "authenticationEnabled",
             ValueType.oneOf(AccessSettings.Demand.class),
-            "false",
+            "protected",
             LOCAL,
-            "Whether to reject unauthorized requests. false: they are served and counted. true: rejected, except for those of"
-                    + " registered replicas during a grace period of up to 30 minutes. force: rejected without a grace period.");
+            "Who needs credentials. protected: operators and controllers on hosts that are not trusted. false: nobody. true:"
+                    + " everybody, except for registered replicas during a grace period of up to 30 minutes. force: everybody.");
     static final Setting<Credentials> BROKERS = ACCESS_KEYS.add(
             "innerClientAuthenticationCredentials",
             ControllerTypes.credentials("accessKey", "secretKey"),

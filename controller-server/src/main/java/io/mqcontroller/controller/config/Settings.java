@@ -150,7 +150,7 @@ public final class Settings {
             ValueType.words(),
             "/livez;/readyz;/healthz;/metrics",
             LOCAL,
-            "HTTP paths that need no authentication when authenticationEnabled is set.");
+            "HTTP paths that need neither credentials nor a trusted host.");
     public static final Setting<Boolean> METRICS_PER_BROKER = KEYS.add(
             "metricsPerBroker",
             ValueType.flag(),
@@ -238,6 +238,14 @@ public final class Settings {
             LOCAL,
             "Groups (name or cluster/name) that are meant to have one replica, and raise no alert for it. mqctl"
                     + " group expect changes this key.",
+            CHANGEABLE);
+    static final Setting<HostList> TRUSTED_HOSTS = KEYS.add(
+            "trustedHosts",
+            HostList.TYPE,
+            "",
+            LOCAL,
+            "Hosts that may operate the cluster without credentials, beside the controllers' own, while"
+                    + " authenticationEnabled is unset.",
             CHANGEABLE);
     public static final Setting<List<String>> BLACK_LIST =
             KEYS.add("configBlackList", ValueType.names(), "", LOCAL, "Keys that must not be changed at run time.");

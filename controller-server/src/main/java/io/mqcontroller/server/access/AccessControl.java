@@ -41,6 +41,7 @@ public final class AccessControl {
     private final CertificateRoles certificates;
     private final SortedSet<Integer> whitelist;
     private final Enforcement enforcement;
+    private final TrustedHosts trusted;
     private final Refusals refusals = new Refusals();
     private final PlainConnections plain = new PlainConnections();
     private final AccessObserver observer;
@@ -61,6 +62,7 @@ public final class AccessControl {
             AccessSettings settings,
             Users users,
             Enforcement enforcement,
+            TrustedHosts trusted,
             Function<Channel, List<String>> namesInCertificate,
             AccessObserver observer,
             LongSupplier clockMs) {
@@ -68,6 +70,7 @@ public final class AccessControl {
         this.whitelist = new TreeSet<>(settings.whitelist());
         this.users = users;
         this.enforcement = enforcement;
+        this.trusted = trusted;
         this.namesInCertificate = namesInCertificate;
         this.observer = observer;
         this.clockMs = clockMs;
@@ -81,6 +84,7 @@ public final class AccessControl {
                         Demand.FALSE, Optional.empty(), Optional.empty(), new TreeSet<>(), Optional.empty(), List.of()),
                 new Users(Map.of()),
                 new Enforcement(Demand.FALSE, false, 0),
+                TrustedHosts.loopback(),
                 channel -> List.of(),
                 AccessObserver.NONE,
                 () -> 0);
@@ -106,14 +110,26 @@ public final class AccessControl {
         excused.watch(metadata);
     }
 
+    /** Why a peer that has not authenticated is rejected for its host, and what to do; empty if the host does not matter or is trusted. */
+    public Optional<String> distrustOfMember(Channel channel) {
+        String host = Caller.unknown(false, RemoteAddress.of(channel)).host();
+        return enforcement.isProtected() && !trusted.contains(host)
+                ? Optional.of(
+                        host + " is neither a member's host nor a trusted one; if it is a controller's, list it in"
+                                + " controllerDLegerPeers of the controller that rejects it and restart that, or, "
+                                + trusted.remedyFor(host))
+                : Optional.empty();
+    }
+
     /** Notes a peer that has not authenticated, whether or not it is rejected for that. */
     public void memberWithoutProof(String id, Channel channel) {
         Caller caller = Caller.unknown(false, RemoteAddress.of(channel));
         String member = "controller " + ClientText.cut(id, FailedAuthentications.MAX_NAME_CHARS);
         String lack = "neither a certificate nor the controllers' secret";
-        observer.onLackingRight(Right.MEMBER, enforcement.isEnabled());
+        boolean refused = !vouchesFor(caller, Right.MEMBER);
+        observer.onLackingRight(Right.MEMBER, refused);
         refusals.add(member + " at " + caller, "to speak as a controller", lack, clockMs.getAsLong());
-        if (enforcement.isEnabled()) {
+        if (refused) {
             failures.add(Protocol.PEER, caller, MEMBERS, member + " has " + lack, clockMs.getAsLong());
         }
     }
@@ -131,6 +147,7 @@ public final class AccessControl {
     /** Advances the grace period. Called about once a second. */
     public void tick(boolean leads) {
         enforcement.tick(leads, clockMs.getAsLong());
+        trusted.tick();
         if (enforcement.isWaiting()) {
             excused.refresh();
         }
@@ -145,13 +162,17 @@ public final class AccessControl {
         return enforcement;
     }
 
+    public TrustedHosts trusted() {
+        return trusted;
+    }
+
     /** Who is connected without TLS. */
     public PlainConnections plain() {
         return plain;
     }
 
-    /** Whether nobody is asked for anything, nor known. */
-    public boolean isOpen() {
+    /** Whether credentials are neither demanded nor known, so that none need to be checked. */
+    public boolean ignoresCredentials() {
         return users.isEmpty() && certificates.isEmpty() && !enforcement.isEnabled();
     }
 
@@ -214,9 +235,20 @@ public final class AccessControl {
         return failed;
     }
 
-    /** Whether the grace period lets this request pass without credentials. */
+    /** Whether the caller has this right by its credentials or by its trusted host, or because the controller is open to everybody. */
+    public boolean vouchesFor(Caller caller, Right needed) {
+        return enforcement.demand() == Demand.FALSE
+                || lackOf(unlessRevoked(caller), needed).isEmpty()
+                || (enforcement.isProtected() && trusted.contains(caller.host()));
+    }
+
+    /** Whether this request passes without credentials. */
     public boolean isExcused(Caller caller, Right needed, Supplier<ReplicaClaim> claim) {
-        return enforcement.isWaiting() && excused.excuses(caller, needed, claim.get());
+        return switch (enforcement.demand()) {
+            case FALSE -> true;
+            case PROTECTED -> needed.isPublic() || trusted.contains(caller.host());
+            case TRUE, FORCE -> enforcement.isWaiting() && excused.excuses(caller, needed, claim.get());
+        };
     }
 
     /** Why a request that speaks for no replica is rejected; empty if it is served. */
@@ -231,6 +263,9 @@ public final class AccessControl {
      */
     public Optional<String> refusal(
             Caller caller, Right needed, String request, Supplier<String> speaker, Supplier<ReplicaClaim> claim) {
+        if (ignoresCredentials() && isExcused(caller, needed, claim)) {
+            return Optional.empty();
+        }
         // The connection may be older than the revocation.
         Optional<String> lack = lackOf(unlessRevoked(caller), needed);
         if (lack.isEmpty()) {
@@ -239,7 +274,7 @@ public final class AccessControl {
             }
             return lack;
         }
-        boolean refused = enforcement.isEnabled() && !isExcused(caller, needed, claim);
+        boolean refused = !isExcused(caller, needed, claim);
         observer.onLackingRight(needed, refused);
         String who = speaker.get();
         refusals.add(who.isEmpty() ? caller.toString() : who, request, lack.get(), clockMs.getAsLong());
@@ -257,7 +292,17 @@ public final class AccessControl {
                     lack.get(),
                     AUDIT_THROTTLE.takeSkipped());
         }
-        return Optional.of(request + " needs the role " + needed.holders() + ": " + lack.get());
+        return Optional.of(explain(caller, needed, request, lack.get()));
+    }
+
+    private String explain(Caller caller, Right needed, String request, String lack) {
+        String role = "the role " + needed.holders() + ": " + lack;
+        String host = caller.host();
+        if (!enforcement.isProtected()) {
+            return request + " needs " + role + " (from " + host + ")";
+        }
+        String distrust = request + " needs a trusted host, and " + host + " is none; " + trusted.remedyFor(host);
+        return ignoresCredentials() ? distrust : distrust + "; or use credentials with " + role;
     }
 
     private static Optional<String> lackOf(Caller caller, Right needed) {

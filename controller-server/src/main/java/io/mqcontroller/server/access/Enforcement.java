@@ -32,14 +32,24 @@ public final class Enforcement {
         return demand;
     }
 
-    /** Whether unauthorized requests are rejected, except for those that the grace period excuses. */
+    /** Whether every host needs credentials, except for the replicas that the grace period excuses. */
     public boolean isEnabled() {
-        return demand != Demand.FALSE;
+        return demand == Demand.TRUE || demand == Demand.FORCE;
+    }
+
+    /** Whether a trusted host needs no credentials, and others do. */
+    public boolean isProtected() {
+        return demand == Demand.PROTECTED;
     }
 
     /** Whether unauthorized requests are rejected without exception. */
     public boolean isInForce() {
         return inForce;
+    }
+
+    /** Whether a stranger is served as an operator, or can pose as a replica during the grace period. */
+    public boolean isOpenToEverybody() {
+        return !inForce && !isProtected();
     }
 
     /** Whether the grace period is running. */

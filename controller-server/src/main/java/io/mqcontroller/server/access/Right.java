@@ -5,25 +5,42 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** What a request needs; controllers have every right, since they can change the replicated state anyway. */
+/**
+ * Lists what a request can need, which roles have that, and which hosts have it without credentials in protected mode. Controllers have
+ * every right, since they can change the replicated state anyway.
+ */
 public enum Right {
     /** Nothing: everybody may. */
-    NONE,
+    NONE(Hosts.ALL),
     /** To speak as a controller. */
-    MEMBER,
+    MEMBER(Hosts.TRUSTED),
     /** To speak for a broker. */
-    BROKER(UserRole.BROKER),
+    BROKER(Hosts.ALL, UserRole.BROKER),
     /** To find the leader, and the master of a group. */
-    LOOK_UP(UserRole.BROKER, UserRole.READER, UserRole.OPERATOR),
+    LOOK_UP(Hosts.ALL, UserRole.BROKER, UserRole.READER, UserRole.OPERATOR),
+    /** To see the SyncStateSets of groups whose names one knows. Name servers reveal about as much. */
+    INSPECT(Hosts.ALL, UserRole.READER, UserRole.OPERATOR),
     /** To look at all groups and controllers. */
-    READ(UserRole.READER, UserRole.OPERATOR),
+    READ(Hosts.TRUSTED, UserRole.READER, UserRole.OPERATOR),
     /** To change what all depend on, and to look at what may be confidential. */
-    OPERATE(UserRole.OPERATOR);
+    OPERATE(Hosts.TRUSTED, UserRole.OPERATOR);
 
+    private final Hosts hosts;
     private final Set<UserRole> holders;
 
-    Right(UserRole... holders) {
+    private enum Hosts {
+        ALL,
+        TRUSTED
+    }
+
+    Right(Hosts hosts, UserRole... holders) {
+        this.hosts = hosts;
         this.holders = EnumSet.of(UserRole.CONTROLLER, holders);
+    }
+
+    /** Whether every host has it in protected mode. */
+    boolean isPublic() {
+        return hosts == Hosts.ALL;
     }
 
     public boolean isHeldBy(Optional<UserRole> role) {

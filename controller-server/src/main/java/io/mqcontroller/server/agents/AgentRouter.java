@@ -185,7 +185,7 @@ final class AgentRouter {
      */
     boolean serve(
             ClientFrame frame, AgentRequests requests, Caller caller, Consumer<Supplier<ServerFrame.Builder>> answer) {
-        Optional<String> refusal = access.isOpen() ? Optional.empty() : refusal(frame, caller);
+        Optional<String> refusal = refusal(frame, caller);
         if (refusal.isPresent()) {
             answer.accept(() -> Replies.failed(StatusCode.NO_PERMISSION, refusal.get()));
             return false;
@@ -201,7 +201,7 @@ final class AgentRouter {
     }
 
     private Optional<String> refusal(ClientFrame frame, Caller caller) {
-        if (frame.hasProof() && caller.role().isEmpty()) {
+        if (frame.hasProof() && caller.role().isEmpty() && !access.ignoresCredentials()) {
             return Optional.of(caller.name());
         }
         String request = frame.hasOperator()

@@ -6,6 +6,7 @@ import io.mqcontroller.controller.decide.InSyncFirstPolicy;
 import io.mqcontroller.controller.decide.UncleanPolicy;
 import io.mqcontroller.controller.history.OperatorActions;
 import io.mqcontroller.controller.loop.ControllerLoop;
+import io.mqcontroller.server.access.TrustedHosts;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,8 +17,9 @@ final class ConfigChangeListener {
     private ConfigChangeListener() {}
 
     /** Registers the listener: each change takes effect, and is noted in the log and the history. */
-    static void register(LiveConfig live, ControllerLoop loop, OperatorActions actions) {
+    static void register(LiveConfig live, ControllerLoop loop, OperatorActions actions, TrustedHosts trusted) {
         live.whenChanged(changed -> {
+            trusted.awaitUpdate();
             loop.changePolicy(policy(live));
             LOG.info(
                     "event=config_changed enableElectUncleanMaster={} notifyBrokerRoleChanged={} remote={}",

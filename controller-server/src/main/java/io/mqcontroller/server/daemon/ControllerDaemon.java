@@ -158,7 +158,7 @@ final class ControllerDaemon implements AutoCloseable {
     private void startParts(Optional<Supplier<Set<String>>> routed) throws IOException {
         AccessMetrics accessMetrics = new AccessMetrics(metrics);
         DaemonSecurity security = new DaemonSecurity(loaded, blockingCalls, accessMetrics);
-        accessMetrics.watch(security.access().enforcement()::isInForce, security.tls()::validUntil);
+        accessMetrics.watch(security.access().enforcement()::isOpenToEverybody, security.tls()::validUntil);
         BrokerRoleNotifier notifier =
                 new BrokerRoleNotifier(loops, blockingCalls, security.ofBrokers(), remotingMetrics);
         stops.add(notifier::close);
@@ -197,7 +197,7 @@ final class ControllerDaemon implements AutoCloseable {
         apacheMetrics.ifPresent(names -> names.watch(
                 status, () -> DaemonInspector.bytesBelow(config.store()), new ActiveBrokers(loop.service())));
         OperatorActions actions = new OperatorActions(config.self(), status, loop.history());
-        ConfigChangeListener.register(live, loop, actions);
+        ConfigChangeListener.register(live, loop, actions, security.access().trusted());
         loop.tellMembers(recorded);
 
         // Before Raft reads its log: probes are answered meanwhile, and the first election does not wait for the ports.

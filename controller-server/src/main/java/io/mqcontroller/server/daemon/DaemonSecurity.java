@@ -12,6 +12,8 @@ import io.mqcontroller.raft.transport.HostPort;
 import io.mqcontroller.server.access.AccessControl;
 import io.mqcontroller.server.access.AccessObserver;
 import io.mqcontroller.server.access.Enforcement;
+import io.mqcontroller.server.access.MemberHosts;
+import io.mqcontroller.server.access.TrustedHosts;
 import io.mqcontroller.server.access.Users;
 import io.mqcontroller.server.http.HealthCheck;
 import io.mqcontroller.server.remoting.BrokerAccess;
@@ -40,6 +42,7 @@ final class DaemonSecurity {
 
     private final ControllerTls tls;
     private final AccessControl access;
+    private final MemberHosts members;
     private final BrokerRoutes routes = new BrokerRoutes();
     private final ControllerConfig config;
     private final Path marker;
@@ -65,11 +68,20 @@ final class DaemonSecurity {
                 mayBlock);
         users = Users.read(config.access());
         warnOf(users);
+        members = new MemberHosts(config.self(), config.members());
+        TrustedHosts trusted = new TrustedHosts(
+                members,
+                loaded.live()::trustedHosts,
+                TrustedHosts.Resolver.SYSTEM,
+                lookUp -> Thread.ofPlatform().name("look-up").daemon().start(lookUp),
+                DaemonSecurity::nowMs);
+        trusted.awaitUpdate();
         access = new AccessControl(
                 config.cluster(),
                 config.access(),
                 users,
                 new Enforcement(config.access().demand(), marked, nowMs()),
+                trusted,
                 tls::namesOfClient,
                 observer,
                 DaemonSecurity::nowMs);
@@ -92,7 +104,7 @@ final class DaemonSecurity {
     }
 
     MemberSecurity ofMembers() {
-        return new MemberSecurity(config, tls, access);
+        return new MemberSecurity(config, tls, access, members);
     }
 
     /** How this process asks another controller as a tool does. */
@@ -100,7 +112,8 @@ final class DaemonSecurity {
         return new Login(
                 tls::socketsToControllers,
                 false,
-                config.access().operator().map(operator -> new Login.User(operator.name(), operator.secret())));
+                config.access().operator().map(operator -> new Login.User(operator.name(), operator.secret())),
+                access.trusted()::sourceFor);
     }
 
     /**
@@ -109,10 +122,11 @@ final class DaemonSecurity {
      * @param brokersWait is told when that changes
      */
     void watch(EventLoops loops, Supplier<RaftStatus> status, Consumer<Boolean> brokersWait) {
+        members.watch(() -> status.get().configuration());
         if (config.access().demand() == AccessSettings.Demand.FALSE) {
             LOG.info(
                     "event=open_to_everybody cause=\"authenticationEnabled is false: whoever reaches the port may do all;"
-                            + " docs/security.md has the way to close it\"");
+                            + " remove that line to serve only trusted hosts\"");
         }
         CrowdWatch crowd = new CrowdWatch(brokersWait);
         tls.whenCrowded(crowd::somebodyWaits);

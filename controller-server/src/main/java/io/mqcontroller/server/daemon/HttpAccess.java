@@ -1,5 +1,6 @@
 package io.mqcontroller.server.daemon;
 
+import io.mqcontroller.controller.config.AccessSettings.Demand;
 import io.mqcontroller.controller.config.ControllerConfig;
 import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.controller.config.TlsSettings;
@@ -11,6 +12,9 @@ import io.mqcontroller.server.http.HttpCall.Request;
 import io.mqcontroller.server.http.HttpGuard;
 import io.mqcontroller.server.http.HttpPage.Answer;
 import io.mqcontroller.server.manual.DocPages;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,7 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Decides who may see the pages of the HTTP port: all, unless authentication or TLS is demanded. */
+/** Decides who may see the pages of the HTTP port, by the same rights as on the main port. */
 final class HttpAccess implements HttpGuard {
     /** Whoever asks these has neither a login nor another way to tell whether this controller lives. */
     private static final List<String> PROBES = List.of("/livez", "/readyz", "/healthz");
@@ -36,7 +40,16 @@ final class HttpAccess implements HttpGuard {
         Stream.concat(config.members().values().stream(), config.advertised().values().stream())
                 .map(HostPort::host)
                 .forEach(ownNames::add);
-        ownNames.addAll(List.of("localhost", config.get(Settings.HTTP_HOST)));
+        ownNames.addAll(List.of("localhost", config.get(Settings.HTTP_HOST), machineName()));
+    }
+
+    /** From the kernel, because the JDK would ask DNS. Empty on other systems than Linux. */
+    private static String machineName() {
+        try {
+            return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
+        } catch (IOException notLinux) {
+            return "";
+        }
     }
 
     @Override
@@ -48,7 +61,7 @@ final class HttpAccess implements HttpGuard {
                 && !request.caller().encrypted()) {
             return Optional.of(toHttps(request));
         }
-        if (!access.enforcement().isEnabled()
+        if (access.enforcement().demand() == Demand.FALSE
                 || config.get(Settings.HTTP_FREE).contains(request.path())
                 || DocPages.isPublic(request.path())) {
             return Optional.empty();
@@ -56,13 +69,27 @@ final class HttpAccess implements HttpGuard {
         if (!isOwnName(request.header("Host"))) {
             return Optional.of(Answer.text(
                     421,
-                    "unknown host name; use this controller's name from controllerDLegerPeers, or its IP address\n"));
+                    "unknown host name, from " + request.caller().host()
+                            + "; use this controller's IP address or its name in"
+                            + " controllerDLegerPeers, or add the name to trustedHosts\n"));
         }
-        boolean admitted = Right.READ.isHeldBy(request.caller().role())
-                || console.filter(pages -> pages.admits(request)).isPresent();
-        return admitted
-                ? Optional.empty()
-                : Optional.of(Answer.text(401, "sign in first, or present a certificate with the reader role\n"));
+        if (console.filter(pages -> pages.admits(request)).isPresent()
+                || access.vouchesFor(request.caller(), Right.READ)) {
+            return Optional.empty();
+        }
+        return Optional.of(rejection(request.caller().host()));
+    }
+
+    private Answer rejection(String host) {
+        String signIn = "sign in first, or present a certificate with the reader role";
+        if (!access.enforcement().isProtected()) {
+            return Answer.text(401, signIn + " (from " + host + ")\n");
+        }
+        String distrust = host + " is not a trusted host; " + access.trusted().remedyFor(host);
+        return access.hasPeople()
+                        || config.values().find(Settings.CONSOLE_PASSWORD).isPresent()
+                ? Answer.text(401, distrust + "; or " + signIn + "\n")
+                : Answer.text(403, distrust + "\n");
     }
 
     private static Answer toHttps(Request request) {
@@ -78,6 +105,7 @@ final class HttpAccess implements HttpGuard {
         return host.isEmpty()
                 || host.startsWith("[")
                 || host.matches("[0-9.]+")
+                || access.trusted().hasName(host)
                 || ownNames.stream().anyMatch(name -> name.equalsIgnoreCase(host));
     }
 }

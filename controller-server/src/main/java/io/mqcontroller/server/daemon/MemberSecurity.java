@@ -8,23 +8,28 @@ import io.mqcontroller.raft.transport.PeerSecurity;
 import io.mqcontroller.server.access.AccessControl;
 import io.mqcontroller.server.access.Caller;
 import io.mqcontroller.server.access.CertificateRoles;
+import io.mqcontroller.server.access.MemberHosts;
 import io.mqcontroller.server.tls.ControllerTls;
 import io.netty.channel.Channel;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * Protects the connections between the controllers: TLS where it is switched on, and authentication by a controller's
- * certificate or by {@code innerClientAuthenticationCredentials}.
+ * certificate or by {@code innerClientAuthenticationCredentials}. In protected mode, a trusted host needs neither.
  */
 final class MemberSecurity implements PeerSecurity {
     private final ControllerConfig config;
     private final ControllerTls tls;
     private final AccessControl access;
     private final CertificateRoles roles;
+    private final MemberHosts members;
 
-    MemberSecurity(ControllerConfig config, ControllerTls tls, AccessControl access) {
+    MemberSecurity(ControllerConfig config, ControllerTls tls, AccessControl access, MemberHosts members) {
+        this.members = members;
         this.config = config;
         this.tls = tls;
         this.access = access;
@@ -58,6 +63,21 @@ final class MemberSecurity implements PeerSecurity {
     }
 
     @Override
+    public Optional<String> distrustOf(Channel channel) {
+        return access.distrustOfMember(channel);
+    }
+
+    @Override
+    public Optional<InetAddress> sourceFor(InetAddress peer) {
+        return access.trusted().sourceFor(peer);
+    }
+
+    @Override
+    public void onMembersOfPeer(Map<NodeId, String> addresses) {
+        members.onReported(addresses);
+    }
+
+    @Override
     public long throttleMs(Channel channel) {
         return access.throttleMsOfMember(channel);
     }
@@ -75,7 +95,7 @@ final class MemberSecurity implements PeerSecurity {
     @Override
     public void onAccepted(Channel channel, NodeId peer, boolean proved) {
         Caller caller = access.callerAt(channel);
-        if (proved || !demandsProof()) {
+        if (proved || (!demandsProof() && distrustOf(channel).isEmpty())) {
             access.plain().came(caller, "controller " + peer);
             channel.closeFuture().addListener(closed -> access.plain().gone(caller));
         }

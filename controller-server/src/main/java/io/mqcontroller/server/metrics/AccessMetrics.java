@@ -42,16 +42,16 @@ public final class AccessMetrics implements AccessObserver {
     /**
      * Adds what is known of the protection as a whole.
      *
-     * @param inForce whether requests without a right are refused
+     * @param open whether strangers are served without a right
      * @param certificateValidUntil empty: the controller has made its certificate itself
      */
-    public void watch(BooleanSupplier inForce, Supplier<Optional<Instant>> certificateValidUntil) {
+    public void watch(BooleanSupplier open, Supplier<Optional<Instant>> certificateValidUntil) {
         metrics.gauge(
                 "open.to.everybody",
                 "",
-                "1 if authentication is not enforced (see authenticationEnabled), otherwise 0.",
-                inForce,
-                supplier -> supplier.getAsBoolean() ? 0 : 1);
+                "1 if authenticationEnabled is false or in its grace period, otherwise 0.",
+                open,
+                supplier -> supplier.getAsBoolean() ? 1 : 0);
         metrics.gauge(
                 "certificate.expiry",
                 "seconds",

@@ -55,7 +55,7 @@ final class OwnReports {
         SecurityReply.Builder reply = SecurityReply.newBuilder()
                 .setDemand(access.enforcement().demand().name().toLowerCase(Locale.ROOT))
                 .setInForce(access.enforcement().isInForce())
-                .setUnchecked(access.isOpen())
+                .setUnchecked(access.ignoresCredentials())
                 .setTlsOffered(tls.isOffered())
                 .setTlsDemanded(tls.isDemanded())
                 .setCertificateExpiryMs(

@@ -26,7 +26,7 @@ final class CallerOfRequest {
 
     /** How long the check of this request's signature has to wait; 0: not at all. */
     long throttleMs(IncomingFrame frame) {
-        if (!access.enforcement().isEnabled() || ofConnection.role().isPresent() || !frame.has(Field.ACCESS_KEY)) {
+        if (access.ignoresCredentials() || ofConnection.role().isPresent() || !frame.has(Field.ACCESS_KEY)) {
             return 0;
         }
         String user = textOf(frame, Field.ACCESS_KEY);
@@ -64,6 +64,9 @@ final class CallerOfRequest {
     }
 
     Caller of(IncomingFrame frame, Right needed) {
+        if (access.ignoresCredentials()) {
+            return ofConnection;
+        }
         if (ofConnection.group().isPresent() && frame.code() != RequestCode.GET_METADATA_INFO) {
             // A request without a cluster is about the certificate's: see Requests.
             String named = textOf(frame, Field.CLUSTER_NAME);

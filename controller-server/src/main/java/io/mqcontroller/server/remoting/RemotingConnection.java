@@ -99,7 +99,7 @@ final class RemotingConnection implements FrameHandler<IncomingFrame> {
     /** Why a request is refused for want of a right; empty if it is served. */
     Optional<String> refusal(IncomingFrame frame) {
         caller = ofConnection;
-        if (access.isOpen() || access.isFree(frame.code())) {
+        if (access.isFree(frame.code())) {
             return Optional.empty();
         }
         Right needed = RequestRights.of(frame);

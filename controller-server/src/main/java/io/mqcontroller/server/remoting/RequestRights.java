@@ -20,7 +20,7 @@ final class RequestRights {
             case RequestCode.ELECT_MASTER ->
                 frame.has(Field.DESIGNATE_ELECT) && frame.flag(Field.DESIGNATE_ELECT) ? Right.OPERATE : Right.BROKER;
             case RequestCode.GET_REPLICA_INFO, RequestCode.GET_METADATA_INFO -> Right.LOOK_UP;
-            case RequestCode.GET_SYNC_STATE_DATA -> Right.READ;
+            case RequestCode.GET_SYNC_STATE_DATA -> Right.INSPECT;
             case RequestCode.UPDATE_CONTROLLER_CONFIG,
                     RequestCode.GET_CONTROLLER_CONFIG,
                     RequestCode.CLEAN_BROKER_DATA -> Right.OPERATE;

@@ -1,7 +1,9 @@
 package io.mqcontroller.wire.client;
 
+import java.net.InetAddress;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLSocketFactory;
 
@@ -11,8 +13,13 @@ import javax.net.ssl.SSLSocketFactory;
  * @param currentTls asked for each connection, because a controller reloads its files; empty: without encryption
  * @param checksHost whether the controller's certificate must be for the host that is dialled
  * @param user empty: it proves nothing beside a certificate
+ * @param source the local address from which to dial a controller's address; empty: the system chooses
  */
-public record Login(Supplier<Optional<SSLSocketFactory>> currentTls, boolean checksHost, Optional<User> user) {
+public record Login(
+        Supplier<Optional<SSLSocketFactory>> currentTls,
+        boolean checksHost,
+        Optional<User> user,
+        Function<InetAddress, Optional<InetAddress>> source) {
     /** Neither encrypted nor proved. */
     public static final Login PLAIN = new Login(Optional.empty(), false, Optional.empty());
 
@@ -22,7 +29,7 @@ public record Login(Supplier<Optional<SSLSocketFactory>> currentTls, boolean che
     }
 
     public Login(Optional<SSLSocketFactory> tls, boolean checksHost, Optional<User> user) {
-        this(() -> tls, checksHost, user);
+        this(() -> tls, checksHost, user, controller -> Optional.empty());
     }
 
     /** A name and its secret. */

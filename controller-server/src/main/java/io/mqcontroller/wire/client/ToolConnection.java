@@ -91,7 +91,7 @@ public final class ToolConnection implements AutoCloseable {
 
     private static ToolConnection openAs(Endpoint endpoint, String version, Login login, int timeoutMs)
             throws IOException {
-        Socket socket = connect(endpoint, timeoutMs);
+        Socket socket = connect(endpoint, login, timeoutMs);
         try {
             socket.setTcpNoDelay(true);
             socket.setSoTimeout(timeoutMs);
@@ -105,11 +105,15 @@ public final class ToolConnection implements AutoCloseable {
     }
 
     /** Connects to the first machine that takes the connection: one name may stand for all controllers. */
-    private static Socket connect(Endpoint endpoint, int timeoutMs) throws IOException {
+    private static Socket connect(Endpoint endpoint, Login login, int timeoutMs) throws IOException {
         IOException failure = new UnknownHostException("unknown host " + endpoint.host());
         for (InetAddress machine : machines(endpoint.host())) {
             Socket socket = new Socket();
             try {
+                Optional<InetAddress> source = login.source().apply(machine);
+                if (source.isPresent()) {
+                    socket.bind(new InetSocketAddress(source.get(), 0));
+                }
                 socket.connect(new InetSocketAddress(machine, endpoint.port()), timeoutMs);
                 return socket;
             } catch (IOException e) {

@@ -31,6 +31,7 @@ class AccessControlTest {
             Right.MEMBER, EnumSet.of(UserRole.CONTROLLER),
             Right.BROKER, EnumSet.of(UserRole.CONTROLLER, UserRole.BROKER),
             Right.LOOK_UP, EnumSet.allOf(UserRole.class),
+            Right.INSPECT, EnumSet.of(UserRole.CONTROLLER, UserRole.OPERATOR, UserRole.READER),
             Right.READ, EnumSet.of(UserRole.CONTROLLER, UserRole.OPERATOR, UserRole.READER),
             Right.OPERATE, EnumSet.of(UserRole.CONTROLLER, UserRole.OPERATOR)));
 
@@ -46,6 +47,7 @@ class AccessControlTest {
                         List.of(new CertificateRole(UserRole.BROKER, "*.brokers.example"))),
                 new Users(Map.of("alice", new User(UserRole.OPERATOR, "s"))),
                 new Enforcement(demand, false, 0),
+                TrustedHosts.loopback(),
                 channel -> List.of(),
                 AccessObserver.NONE,
                 () -> 0);

@@ -33,6 +33,7 @@ class GracePeriodTest {
                     Demand.TRUE, Optional.empty(), Optional.empty(), new TreeSet<>(), Optional.empty(), List.of()),
             new Users(Map.of()),
             new Enforcement(Demand.TRUE, false, 0),
+            TrustedHosts.loopback(),
             channel -> List.of(),
             AccessObserver.NONE,
             nowMs::get);

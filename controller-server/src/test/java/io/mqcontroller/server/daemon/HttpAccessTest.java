@@ -1,5 +1,6 @@
 package io.mqcontroller.server.daemon;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +12,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -82,6 +84,20 @@ class HttpAccessTest {
             assertStatus(403, signIn("guessed"));
             assertEquals(List.of(), one.faults);
         }
+    }
+
+    @Test
+    void byDefaultTheConsoleAnswersOnlyUnderItsOwnNamesAndMetricsUnderAny() throws Exception {
+        try (TestDaemons one = new TestDaemons(folder, 1)) {
+            daemons = one;
+            Map.of("127.0.0.1", 200, "Localhost:80", 200, "evil.example", 421)
+                    .forEach((host, status) -> assertStatus(status, askUnder(host, "/api/v1/state")));
+            assertStatus(200, askUnder("evil.example", "/metrics"));
+        }
+    }
+
+    private String askUnder(String host, String path) {
+        return assertDoesNotThrow(() -> ask(false, Optional.empty(), get(path).replace("127.0.0.1:9880", host)));
     }
 
     private String signIn(String password) throws IOException {

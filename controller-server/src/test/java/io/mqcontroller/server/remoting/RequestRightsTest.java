@@ -22,7 +22,7 @@ class RequestRightsTest {
             Map.entry(1003, Right.BROKER),
             Map.entry(1004, Right.LOOK_UP),
             Map.entry(1005, Right.LOOK_UP),
-            Map.entry(1006, Right.READ),
+            Map.entry(1006, Right.INSPECT),
             // Never taken.
             Map.entry(1008, Right.OPERATE),
             Map.entry(1009, Right.OPERATE),

@@ -9,6 +9,7 @@ import io.mqcontroller.controller.config.UserRole;
 import io.mqcontroller.server.access.AccessControl;
 import io.mqcontroller.server.access.AccessObserver;
 import io.mqcontroller.server.access.Enforcement;
+import io.mqcontroller.server.access.TrustedHosts;
 import io.mqcontroller.server.access.Users;
 import io.mqcontroller.server.access.Users.User;
 import io.mqcontroller.wire.remoting.Answer;
@@ -47,6 +48,7 @@ class SignedRequestsTest {
                             "alice",
                             new User(UserRole.OPERATOR, "of-alice"))),
                     new Enforcement(Demand.FORCE, false, 0),
+                    TrustedHosts.loopback(),
                     channel -> List.of(),
                     AccessObserver.NONE,
                     nowMs::get));

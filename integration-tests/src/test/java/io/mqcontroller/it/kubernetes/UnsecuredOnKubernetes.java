@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** Runs the scenarios with the chart's defaults, and then the procedures of docs/kubernetes.md. */
-class DefaultsOnKubernetes extends ClusterScenarios {
-    DefaultsOnKubernetes() {
+class UnsecuredOnKubernetes extends ClusterScenarios {
+    UnsecuredOnKubernetes() {
         super("defaults");
     }
 

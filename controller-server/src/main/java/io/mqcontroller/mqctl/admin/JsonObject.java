@@ -26,7 +26,7 @@ public record JsonObject(Map<String, Object> members) {
             .build();
 
     /** Reads the object, or the objects of an array. */
-    static List<JsonObject> parse(byte[] text) throws IOException {
+    public static List<JsonObject> parse(byte[] text) throws IOException {
         try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), text)) {
             return json.nextToken() == null ? List.of() : objectsIn(read(json));
         } catch (JacksonException e) {
@@ -70,7 +70,7 @@ public record JsonObject(Map<String, Object> members) {
     }
 
     /** Empty if the member is missing. */
-    JsonObject object(String name) {
+    public JsonObject object(String name) {
         return objects(name).stream().findFirst().orElse(EMPTY);
     }
 
@@ -98,7 +98,7 @@ public record JsonObject(Map<String, Object> members) {
         return new JsonObject(changed);
     }
 
-    byte[] bytes() {
+    public byte[] bytes() {
         return JsonText.of(members).getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -42,7 +42,7 @@ import org.jspecify.annotations.NullMarked;
  * Describes a certificate, and issues it with a new P-256 key. Bouncy Castle only encodes: the JDK generates and signs, so no
  * security provider is added to a JVM that may also run RocketMQ's name server.
  *
- * @param names alternative names: URIs, IP addresses and host names
+ * @param names alternative names: URIs, IP addresses, and host names whose first label may be a wildcard
  * @param ca whether the certificate signs others; if not, it serves TLS servers and clients
  */
 @NullMarked
@@ -137,7 +137,7 @@ public record CertificateTemplate(String commonName, List<String> names, int day
         if (IPAddress.isValid(address)) {
             return new GeneralName(GeneralName.iPAddress, address);
         }
-        if (!name.matches(LABEL + "(\\." + LABEL + ")*") || name.matches("[0-9]+(\\.[0-9]+){3}")) {
+        if (!name.matches("(\\*\\.)?" + LABEL + "(\\." + LABEL + ")*") || name.matches("[0-9]+(\\.[0-9]+){3}")) {
             throw new IllegalArgumentException("\"" + name
                     + "\" is invalid; use an IP address, or a host name of letters, digits, hyphens and dots");
         }

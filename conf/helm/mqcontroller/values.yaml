@@ -23,7 +23,15 @@ fullnameOverride: ""
 # controllerDLegerGroup, the name of the controller cluster. It cannot be changed later.
 group: group1
 
+# Requires TLS and authentication: true, false or auto. It cannot be changed later. With auto, an installed release keeps its value, and
+# a new one is secured unless it has environmentSecrets or configuration.authenticationEnabled.
+secured: auto
+# Has innerClientAuthenticationCredentials and initAuthenticationUser. A secured release generates it if it is missing.
+# Default: NAME-credentials.
+credentialsSecret: ""
+
 # Additional keys for controller.conf (docs/configuration.md). The chart sets the peers, the store and the ports.
+# An unsecured release serves every client, until trustedHosts names the range of the brokers' Pods.
 configuration:
   logFormat: json
 
@@ -33,9 +41,10 @@ environmentSecrets: []
 
 tls:
   # A secret with tls.crt, tls.key and ca.crt, as cert-manager creates it. The certificate must be valid for all controllers:
-  # *.NAME-headless.NAMESPACE.svc. Without a secret, the controllers use self-signed certificates.
+  # *.NAME-headless.NAMESPACE.svc. A secured release generates it if it is missing, by default as NAME-tls. Otherwise the controllers
+  # use self-signed certificates without it.
   secret: ""
-  # disabled, permissive (with and without TLS) or enforcing.
+  # disabled, permissive (with and without TLS) or enforcing. A secured release always enforces TLS.
   mode: permissive
 
 persistence:

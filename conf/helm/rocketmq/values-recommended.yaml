@@ -1,4 +1,4 @@
-# Three replicas, for nodes in three zones. Give this file before your own.
+# Puts one replica into each of three zones. Give this file before your own.
 broker:
   replicas: 3
   zoneSpread: required

@@ -3,8 +3,9 @@
 # These also apply to the controllers.
 global:
   rocketmq:
-    # Requires TLS and authentication, with the two Secrets below. Choose it at the first installation.
-    secured: false
+    # Requires TLS and authentication: true, false or auto. It cannot be changed later. With auto, a new release is secured, and an
+    # installed one keeps its value. A secured release generates the two Secrets below if they are missing.
+    secured: auto
     # Has tls.crt, tls.key (PKCS #8) and ca.crt.
     tlsSecret: rocketmq-tls
     # Has innerClientAuthenticationCredentials and initAuthenticationUser, as in broker.conf.
@@ -20,7 +21,8 @@ groups:
   broker-a: {}
 
 broker:
-  replicas: 2
+  # A number, or auto: three, but two in a release that was installed with 0.7.0 or earlier.
+  replicas: auto
   # Keys for broker.conf. The chart sets the names, addresses, ports and paths. The agent's defaults lose no acknowledged message.
   configuration:
     # Sends wait this long for a slave whose node is lost.

@@ -45,17 +45,3 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{- end -}}
 {{ join ";" $addresses }}
 {{- end }}
-
-{{/* The Secret with the credentials if the chart rocketmq secures the whole cluster, and otherwise nothing. */}}
-{{- define "mqcontroller.credentialsSecret" -}}
-{{- with (.Values.global).rocketmq }}{{ if .secured }}{{ .credentialsSecret }}{{ end }}{{ end }}
-{{- end }}
-
-{{/* The effective value of "tls", as YAML. */}}
-{{- define "mqcontroller.tls" -}}
-{{- if include "mqcontroller.credentialsSecret" . }}
-{{- dict "mode" "enforcing" "secret" (.Values.tls.secret | default .Values.global.rocketmq.tlsSecret) | toYaml }}
-{{- else }}
-{{- toYaml .Values.tls }}
-{{- end }}
-{{- end }}

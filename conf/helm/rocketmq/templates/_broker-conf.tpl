@@ -15,7 +15,7 @@ masterServiceAddress: {{ quote .address }}
 metricsExporterType: PROM
 metricsPromExporterPort: 5557
 {{- end }}
-{{- if .root.Values.global.rocketmq.secured }}
+{{- if include "rocketmq.secured" .root }}
 useTLS: true
 authenticationEnabled: true
 authorizationEnabled: true
@@ -26,13 +26,14 @@ authorizationMetadataProvider: org.apache.rocketmq.auth.authorization.provider.L
 
 {{/*
 The replicationTls of a secured group. A new group enforces it, and an existing one keeps its mode. A renderer that cannot see the cluster,
-such as Argo CD's, cannot tell the two apart, and gets the mode that suits both.
+such as Argo CD's, cannot tell the two apart if the values say "secured: true", and then gets the mode that suits both.
 */}}
 {{- define "rocketmq.replicationTls" -}}
 {{- $namespace := .root.Release.Namespace }}
 {{- $installed := dig "data" "broker.conf" "" (lookup "v1" "ConfigMap" $namespace .name) }}
 {{- $before := regexFind "(?m)^replicationTls = .*" $installed | trimPrefix "replicationTls = " }}
-{{- $isNew := and (not $installed) (lookup "v1" "Secret" $namespace .root.Values.global.rocketmq.tlsSecret) }}
+{{- $controllers := .root.Subcharts.mqcontroller }}
+{{- $isNew := and (not $installed) (or (eq (include "mqcontroller.securedValue" $controllers) "auto") (include "mqcontroller.readsCluster" $controllers)) }}
 {{- $mode := ternary "enforcing" "permissive" (or (not (empty $isNew)) (eq $before "enforcing")) }}
 {{- if hasKey .values.configuration "replicationTls" }}
 {{- $mode = regexReplaceAll "^(false|disabled)$" (toString .values.configuration.replicationTls | lower) "off" }}
@@ -78,7 +79,7 @@ its file has, because a container that restarts during an upgrade reads the new 
 {{- end }}
 {{- $_ := set $keys $key $value }}
 {{- end }}
-{{- if .root.Values.global.rocketmq.secured }}
+{{- if include "rocketmq.secured" .root }}
 {{- $_ := set $keys "replicationTls" (include "rocketmq.replicationTls" .) }}
 {{- end }}
 {{- if gt (int $keys.minInSyncReplicas) (int .values.replicas) }}

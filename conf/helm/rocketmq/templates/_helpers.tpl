@@ -2,6 +2,11 @@
 Most helpers take a workload: (dict "root" $ "name" "RELEASE-namesrv" "component" "namesrv" "values" .Values.nameServer).
 */}}
 
+{{/* Not empty if the release is secured. */}}
+{{- define "rocketmq.secured" -}}
+{{- include "mqcontroller.secured" .Subcharts.mqcontroller }}
+{{- end }}
+
 {{/* The groups by name, each with the defaults under "broker" filled in, as YAML. */}}
 {{- define "rocketmq.groups" -}}
 {{- $groups := dict }}
@@ -15,6 +20,10 @@ Most helpers take a workload: (dict "root" $ "name" "RELEASE-namesrv" "component
 {{- fail (printf "groups.%s: the chart uses this name for something else; choose another" $group) }}
 {{- end }}
 {{- $values := mergeOverwrite (deepCopy $.Values.broker) $own }}
+{{- $hasDefaultReplicas := eq (toString ($values.replicas | default "auto")) "auto" }}
+{{- if $hasDefaultReplicas }}
+{{- $_ := set $values "replicas" (include "mqcontroller.defaults" $.Subcharts.mqcontroller | eq "0.7.0" | ternary 2 3) }}
+{{- end }}
 {{- $address := $values.service.advertisedAddress }}
 {{- range $other, $earlier := $groups }}
 {{- if and $address (eq $earlier.address $address) }}
@@ -26,7 +35,8 @@ Most helpers take a workload: (dict "root" $ "name" "RELEASE-namesrv" "component
 {{- if and $address (not $hasService) }}
 {{- fail (printf "groups.%s: service.advertisedAddress needs the Service; remove it, or set service.enabled" $group) }}
 {{- end }}
-{{- $_ := set $groups $group (dict "name" $name "group" $group "component" "broker" "address" $address "hasService" $hasService "values" $values) }}
+{{- $_ := set $groups $group (dict "name" $name "group" $group "component" "broker" "address" $address "hasService" $hasService
+      "hasDefaultReplicas" $hasDefaultReplicas "values" $values) }}
 {{- end }}
 {{- end }}
 {{- toYaml $groups }}
@@ -147,7 +157,7 @@ resources: {{ toJson $resources }}
 {{- $heap := int .values.heapMegabytes -}}
 - {name: NAMESRV_ADDR, value: {{ include "rocketmq.nameServers" .root | quote }}}
 - {name: JAVA_OPTS, value: {{ printf "-Xms%dm -Xmx%dm %s" $heap $heap .values.javaOptions | trim | quote }}}
-{{- if .root.Values.global.rocketmq.secured }}
+{{- if include "rocketmq.secured" .root }}
 - name: JAVA_OPT_EXT
   value: >-
     -Dtls.enable=true -Dtls.server.mode=enforcing -Dtls.test.mode.enable=false
@@ -163,7 +173,7 @@ resources: {{ toJson $resources }}
 {{- if .configuration }}
 - {name: configuration, mountPath: /etc/rocketmq}
 {{- end }}
-{{- if .root.Values.global.rocketmq.secured }}
+{{- if include "rocketmq.secured" .root }}
 - {name: tls, mountPath: /etc/rocketmq-tls}
 {{- if .signs }}
 - {name: credentials, mountPath: /opt/rocketmq/conf/tools.yml, subPath: innerClientAuthenticationCredentials}
@@ -177,7 +187,7 @@ resources: {{ toJson $resources }}
 - {name: configuration, configMap: {name: {{ .name }}}}
 {{- end }}
 {{- $shared := .root.Values.global.rocketmq }}
-{{- if $shared.secured }}
+{{- if include "rocketmq.secured" .root }}
 - {name: tls, secret: {secretName: {{ quote $shared.tlsSecret }}, defaultMode: 0440}}
 {{- if .signs }}
 - {name: credentials, secret: {secretName: {{ quote $shared.credentialsSecret }}, defaultMode: 0440}}

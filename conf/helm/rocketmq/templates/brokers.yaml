@@ -57,7 +57,7 @@ rules:
             # Replicas reach each other by Pod address, so replication needs neither DNS nor a ready Pod.
             - {name: MQBROKER_brokerIP1, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
             - {name: MQBROKER_brokerIP2, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
-            {{- if $.Values.global.rocketmq.secured }}
+            {{- if include "rocketmq.secured" $ }}
             {{- range list "innerClientAuthenticationCredentials" "initAuthenticationUser" }}
             - name: MQBROKER_{{ . }}
               valueFrom: {secretKeyRef: {name: {{ quote $.Values.global.rocketmq.credentialsSecret }}, key: {{ . }}}}

@@ -3,7 +3,7 @@ proxyMode: cluster
 rocketMQClusterName: {{ quote .Values.clusterName }}
 grpcServerPort: 8081
 remotingListenPort: 8080
-{{- if .Values.global.rocketmq.secured }}
+{{- if include "rocketmq.secured" . }}
 tlsTestModeEnable: false
 tlsCertPath: /etc/rocketmq-tls/tls.crt
 tlsKeyPath: /tmp/tls.pem
@@ -49,7 +49,7 @@ spec:
       terminationGracePeriodSeconds: 60
       containers:
         - {{ include "rocketmq.container" . | indent 10 | trim }}
-          {{- $wrapper := ternary (list "with-tls-bundle" "/etc/rocketmq-tls" "/tmp/tls.pem") list $.Values.global.rocketmq.secured }}
+          {{- $wrapper := ternary (list "with-tls-bundle" "/etc/rocketmq-tls" "/tmp/tls.pem") list (eq (include "rocketmq.secured" $) "true") }}
           args: {{ concat $wrapper (list "mqproxy" "-pc" "/etc/rocketmq/rmq-proxy.json") | toJson }}
           {{- include "rocketmq.resources" . | nindent 10 }}
           volumeMounts: {{- include "rocketmq.volumeMounts" . | nindent 12 }}

@@ -13,17 +13,8 @@
 {{- end }}
 {{- end }}
 
-{{- /* A restarted Pod could not talk to the others, so the rollout would stop halfway. */}}
-{{- $secured := toString .Values.global.rocketmq.secured }}
-{{- $name := printf "%s-rollout" .Release.Name }}
-{{- $installed := lookup "rbac.authorization.k8s.io/v1" "Role" .Release.Namespace $name }}
-{{- if ne $secured (dig "metadata" "labels" "mqcontroller/secured" $secured $installed) }}
-{{- fail "global.rocketmq.secured differs from the installed release; pass the same values again, or see docs/kubernetes.md" }}
-{{- end }}
-
-{{- with dict "root" $ "name" $name "component" "rollout" "usesApi" true "values" .Values.nameServer }}
+{{- with dict "root" $ "name" (printf "%s-rollout" .Release.Name) "component" "rollout" "usesApi" true "values" .Values.nameServer }}
 {{ include "rocketmq.role" . }}
-    mqcontroller/secured: {{ quote $secured }}
 rules:
   - {apiGroups: [apps], resources: [statefulsets], verbs: [get], resourceNames: {{ toJson $names }}}
   - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [get], resourceNames: {{ toJson $names }}}

@@ -1,6 +1,15 @@
-{{- /* This Pod has no credentials. The chart rocketmq has its own test. */ -}}
-{{- if not (include "mqcontroller.credentialsSecret" .) -}}
-# "helm test RELEASE" checks that all controllers are running and have a leader.
+{{- /* The chart rocketmq has its own test. */ -}}
+{{- if not (.Values.global).rocketmq -}}
+{{- $tls := include "mqcontroller.tls" . | fromYaml -}}
+{{- $secured := include "mqcontroller.secured" . -}}
+{{- $isOpen := eq (toString (include "mqcontroller.configuration" . | fromYaml).authenticationEnabled) "false" -}}
+{{- $arguments := list "mqctl" "--endpoints" (include "mqcontroller.addresses" . | replace ";" ",") -}}
+{{- if $secured -}}
+{{- $arguments = concat $arguments (list "--ca=/tls/ca.crt" "--cert=/tls/tls.crt" "--key=/tls/tls.key") -}}
+{{- else if eq $tls.mode "enforcing" -}}
+{{- $arguments = append $arguments "--tls" -}}
+{{- end -}}
+# "helm test RELEASE" checks that all controllers are running and have a leader. Where its Pod is not trusted, it only lists them.
 apiVersion: v1
 kind: Pod
 metadata:
@@ -23,9 +32,13 @@ spec:
     - name: mqctl
       image: {{ include "mqcontroller.image" . }}
       imagePullPolicy: {{ .Values.image.pullPolicy }}
-      args: [mqctl, --endpoints, "{{ include "mqcontroller.fullname" . }}:9877"{{ if eq .Values.tls.mode "enforcing" }}, --tls{{ end }}, health]
+      args: {{ concat $arguments (ternary (list "node" "list") (list "health") (not (or $secured $isOpen))) | toJson }}
       securityContext:
         allowPrivilegeEscalation: false
         readOnlyRootFilesystem: true
         capabilities: {drop: [ALL]}
+  {{- if $secured }}
+      volumeMounts: [{name: tls, mountPath: /tls}]
+  volumes: [{name: tls, secret: {secretName: {{ quote $tls.secret }}, defaultMode: 0440}}]
+  {{- end }}
 {{- end }}

@@ -14,15 +14,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** Runs the scenarios with the chart's defaults, and then the procedures of docs/kubernetes.md. */
+/** Runs the scenarios with the defaults of a release that was installed with 0.7.0, and then the procedures of docs/kubernetes.md. */
 class UnsecuredOnKubernetes extends ClusterScenarios {
     UnsecuredOnKubernetes() {
-        super("defaults");
+        super("unsecured");
     }
 
     @BeforeAll
     void install() {
-        release.install("");
+        release.install("--set global.rocketmq.secured=false,broker.replicas=2");
         startApplications(release.host("namesrv") + ":9876", ClientHost.inPod(shell));
     }
 
@@ -41,7 +41,7 @@ class UnsecuredOnKubernetes extends ClusterScenarios {
         try (ObservedClient client = new ObservedClient("Java with the defaults of 4.4", producer, List.of())) {
             client.awaitFlow();
             partition("partition-node-old-client", master, client::awaitFlow);
-            Report.line("kubernetes defaults: " + client.pausesSince(0));
+            Report.line("kubernetes unsecured: " + client.pausesSince(0));
         }
     }
 
@@ -180,7 +180,7 @@ class UnsecuredOnKubernetes extends ClusterScenarios {
         shell.run("helm test mq --filter name=mq-round-trip");
         String port = "kubectl get endpointslice -o 'jsonpath={.ports[0].port}' ";
         assertNotEquals(shell.run(port + "mq-broker-a"), shell.run(port + "mq-broker-b"));
-        String mayUpdate = "kubectl auth can-i --as system:serviceaccount:defaults:mq-broker-b update endpointslices/";
+        String mayUpdate = "kubectl auth can-i --as system:serviceaccount:unsecured:mq-broker-b update endpointslices/";
         assertEquals("yes", shell.run(mayUpdate + "mq-broker-b"));
         assertEquals("no", shell.fail(mayUpdate + "mq-broker-a"));
         shell.run(UPGRADE + "--set proxy.enabled=true");
@@ -219,8 +219,20 @@ class UnsecuredOnKubernetes extends ClusterScenarios {
 
     @Test
     @Order(19)
+    void theControllersObeyOnlyThePodsOfTheRelease() {
+        String status = " -- env -u JAVA_OPTS mqctl --endpoints mq-mqcontroller:9877 group list";
+        assertContains("broker-a", shell.run("kubectl exec mq-namesrv-0" + status));
+        assertContains(
+                "trustedHosts",
+                shell.run("nsenter --net=/run/netns/node4 curl --silent http://"
+                        + release.pod("mq-mqcontroller-0").ip() + ":9880/api/v1/state"));
+    }
+
+    @Test
+    @Order(20)
     void theControllersChartChangesToOnDelete() {
-        String chart = " alone \"$ROOT/conf/helm/mqcontroller\" --namespace default --set nodeSelector.no=node";
+        String chart =
+                " alone \"$ROOT/conf/helm/mqcontroller\" --namespace default --set secured=false,nodeSelector.no=node";
         shell.run("helm install" + chart);
         shell.run("helm upgrade" + chart + " --set updateStrategy=OnDelete");
         shell.run("helm uninstall alone --namespace default");

@@ -13,6 +13,8 @@ x-controller: &controller
     MQCONTROLLER_CONTROLLERDLEGERGROUP: group1
     # Each controller finds itself in this list by its host name.
     MQCONTROLLER_CONTROLLERDLEGERPEERS: n0-controller-0:9877;n1-controller-1:9877;n2-controller-2:9877
+    # A browser on this machine arrives from the network's gateway. The containers get other addresses when they are recreated.
+    MQCONTROLLER_TRUSTEDHOSTS: ${MQCONTROLLER_SUBNET:-10.98.77}.1,broker-1,broker-2,namesrv
 
 # The agent and Java come from the mqcontroller image. RocketMQ comes from a volume that the name server's image fills.
 x-broker: &broker
@@ -90,6 +92,14 @@ services:
       - ./grafana/datasources:/etc/grafana/provisioning/datasources:ro
       - ./grafana/dashboards:/etc/grafana/provisioning/dashboards:ro
       - ../grafana:/var/lib/grafana/dashboards:ro
+
+networks:
+  default:
+    # Fixed, so that trustedHosts can name the gateway. MQCONTROLLER_SUBNET chooses the first three numbers.
+    ipam:
+      config:
+        - subnet: ${MQCONTROLLER_SUBNET:-10.98.77}.0/24
+          gateway: ${MQCONTROLLER_SUBNET:-10.98.77}.1
 
 volumes:
   controller-0:

@@ -26,6 +26,9 @@ data:
     controllerDLegerPeers = n0-mqcontroller-0.mqcontroller:9877;n1-mqcontroller-1.mqcontroller:9877;n2-mqcontroller-2.mqcontroller:9877
     controllerStorePath = /var/lib/mqcontroller
     logFormat = json
+    # An unmodified broker cannot prove who it is when its Pod gets a new address. Name the range of the brokers' Pods, or a headless
+    # Service with publishNotReadyAddresses that selects them. docs/security.md describes what these hosts may do.
+    #trustedHosts = 10.244.0.0/16
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

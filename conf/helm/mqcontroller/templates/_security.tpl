@@ -80,16 +80,22 @@ Releases of 0.7.0 and earlier have no such labels. The result is kept among the 
 {{- end }}
 
 {{/*
-The value "configuration" as YAML, with what an unsecured release needs to serve brokers whose Pods change their addresses. The chart
-rocketmq has a name that resolves to its Pods. This chart alone does not know its brokers, so it stays open until the values name them.
+The value "configuration" as YAML, with the hosts that the release trusts.
+
+An unsecured release must serve brokers whose Pods change their addresses. The chart rocketmq has a name that resolves to its Pods. This
+chart alone does not know its brokers, so it stays open until the values name them. The names of the controllers' Service are listed only
+so that the HTTP port accepts them in the Host header.
 */}}
 {{- define "mqcontroller.configuration" -}}
 {{- $keys := .Values.configuration | default dict | deepCopy }}
-{{- if include "mqcontroller.secured" . }}
-{{- else if (.Values.global).rocketmq }}
-{{- $pods := printf "%s-pods.%s.svc" .Release.Name .Release.Namespace }}
-{{- $_ := set $keys "trustedHosts" (list $pods $keys.trustedHosts | compact | join ",") }}
-{{- else if not (or (hasKey $keys "trustedHosts") (include "mqcontroller.configuresAuthentication" .)) }}
+{{- $secured := include "mqcontroller.secured" . }}
+{{- if or $secured (.Values.global).rocketmq (hasKey $keys "trustedHosts") (include "mqcontroller.configuresAuthentication" .) }}
+{{- $name := include "mqcontroller.fullname" . }}
+{{- $service := printf "%s.%s.svc" $name .Release.Namespace }}
+{{- $pods := and (not $secured) (.Values.global).rocketmq (printf "%s-pods.%s.svc" .Release.Name .Release.Namespace) }}
+{{- $hosts := list $name $service (print $service ".cluster.local") $pods $keys.trustedHosts }}
+{{- $_ := set $keys "trustedHosts" (compact $hosts | join ",") }}
+{{- else }}
 {{- $_ := set $keys "authenticationEnabled" false }}
 {{- end }}
 {{- toYaml $keys }}

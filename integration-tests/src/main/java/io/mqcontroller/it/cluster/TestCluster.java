@@ -43,6 +43,8 @@ public final class TestCluster implements AutoCloseable {
 
     public static final String LONG_HEARTBEAT_TIMEOUT_MS = "15000";
 
+    public static final String TRUSTED_HOSTS = "trustedHosts";
+
     private final Builder builder;
     private final Path folder;
     private final ControllerCluster controllers;
@@ -71,6 +73,12 @@ public final class TestCluster implements AutoCloseable {
                         folder.resolve("controllers"),
                         builder.controllerKeys)
                 .withApacheVersion(builder.version);
+        if (builder.trustsHub
+                && builder.kind.isOurs()
+                && !controllers.nodes().stream().allMatch(node -> node.host().isLoopback())) {
+            controllers.configure(
+                    TRUSTED_HOSTS, builder.controllerKeys.getOrDefault(TRUSTED_HOSTS, Host.HUB.address()));
+        }
         nameServer = builder.kind == ControllerKind.OURS_IN_NAME_SERVER
                 ? new NameServer(controllers)
                 : new NameServer(
@@ -114,6 +122,7 @@ public final class TestCluster implements AutoCloseable {
         private int agents = 0;
         private Base base = Base.QUICK_TESTS;
         private boolean launcherJvms;
+        private boolean trustsHub = true;
         private Optional<String> brokerJvm = Optional.empty();
         private Placement placement = Placement.LOCAL;
         private Function<AgedStore, Optional<AgedStore>> past = Optional::of;
@@ -210,9 +219,15 @@ public final class TestCluster implements AutoCloseable {
             return this;
         }
 
-        /** Where its processes run. */
+        /** Where its processes run. Controllers on hosts of a network trust the hub, as the operator's workstation. */
         public Builder placement(Placement value) {
             placement = value;
+            return this;
+        }
+
+        /** Leaves {@code trustedHosts} unset, so that the test itself runs on a foreign machine. */
+        public Builder untrustedHub() {
+            trustsHub = false;
             return this;
         }
 

@@ -29,7 +29,6 @@ public final class Network implements AutoCloseable {
 
     private static final String HUB = "hub";
 
-    private final Host hub = new Host(HUB, PREFIX + "1", List.of());
     private final Map<String, NamespaceHost> hosts = new LinkedHashMap<>();
     private final List<DelayLine> distances = new ArrayList<>();
 
@@ -41,7 +40,7 @@ public final class Network implements AutoCloseable {
         // Without an address of its own a bridge has the lowest of its ports, which changes as they come and go.
         NetworkCommand.run("ip", "link", "add", HUB, "address", "02:00:00:00:00:01", "type", "bridge");
         Network network = new Network();
-        NetworkCommand.run("ip", "addr", "add", network.hub.address() + "/24", "dev", HUB);
+        NetworkCommand.run("ip", "addr", "add", Host.HUB.address() + "/24", "dev", HUB);
         NetworkCommand.run("ip", "link", "set", HUB, "up");
         return network;
     }
@@ -59,7 +58,7 @@ public final class Network implements AutoCloseable {
 
     /** Where the test runs; it reaches every host, whatever is cut between those. */
     public Host hub() {
-        return hub;
+        return Host.HUB;
     }
 
     /** The host of this name; made when it is first asked for. */

@@ -14,6 +14,9 @@ public record Host(String name, String address, List<String> entry) {
     /** This machine, alone with itself. */
     public static final Host LOCAL = new Host("local", "127.0.0.1", List.of());
 
+    /** The test's own place in a network of hosts, from which its JVM, tools and clients connect. */
+    public static final Host HUB = new Host("hub", "192.0.2.1", List.of());
+
     public Host {
         entry = List.copyOf(entry);
     }
@@ -23,6 +26,10 @@ public record Host(String name, String address, List<String> entry) {
         List<String> all = new ArrayList<>(entry);
         all.addAll(command);
         return all;
+    }
+
+    public boolean isLoopback() {
+        return address.startsWith("127.");
     }
 
     /** {@code address:port}. */

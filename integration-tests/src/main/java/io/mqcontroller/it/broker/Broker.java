@@ -53,7 +53,7 @@ public final class Broker implements AutoCloseable {
             "transactionMetricFlushInterval", "500");
 
     private String version;
-    private final Host host;
+    private Host host;
     private final String name;
     private final Path folder;
     private final int port;
@@ -124,6 +124,13 @@ public final class Broker implements AutoCloseable {
     /** The release of RocketMQ that it is from its next start on. */
     public void useRelease(String release) {
         version = release;
+    }
+
+    /** It runs on this host, with the same store, from its next start on. */
+    public void moveTo(Host other) {
+        host = other;
+        keys.put("brokerIP1", other.address());
+        keys.put("brokerIP2", other.address());
     }
 
     /** A key of its configuration, from its next start on. */

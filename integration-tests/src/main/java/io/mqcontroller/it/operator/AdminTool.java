@@ -1,6 +1,7 @@
 package io.mqcontroller.it.operator;
 
 import io.mqcontroller.it.process.ApacheCommand;
+import io.mqcontroller.it.process.Host;
 import io.mqcontroller.it.process.ManagedProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,12 +16,19 @@ public final class AdminTool {
     private final String version;
     private final Path folder;
     private final String nameServer;
+    private Host host = Host.LOCAL;
     private String jvmOptions = "-Xmx160m -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
 
     public AdminTool(String version, Path folder, String nameServer) {
         this.version = version;
         this.folder = folder;
         this.nameServer = nameServer;
+    }
+
+    /** Runs on this host from now on. */
+    public AdminTool on(Host other) {
+        host = other;
+        return this;
     }
 
     /** Signs with this key from now on, as {@code conf/tools.yml} of RocketMQ has it. */
@@ -57,8 +65,12 @@ public final class AdminTool {
         try (ManagedProcess process = ManagedProcess.start(
                 "mqadmin-" + runs.incrementAndGet() + "-" + command,
                 folder,
-                ApacheCommand.of(
-                        version, folder.resolve("home-mqadmin"), jvmOptions, "tools.command.MQAdminStartup", arguments),
+                host.command(ApacheCommand.of(
+                        version,
+                        folder.resolve("home-mqadmin"),
+                        jvmOptions,
+                        "tools.command.MQAdminStartup",
+                        arguments)),
                 Map.of())) {
             process.awaitExit(60);
             return String.join("\n", process.lines());

@@ -2,6 +2,7 @@ package io.mqcontroller.it.operator;
 
 import io.mqcontroller.it.operator.OperatorCommand.Result;
 import io.mqcontroller.it.process.Checkout;
+import io.mqcontroller.it.process.Host;
 import io.mqcontroller.it.process.Product;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,12 +20,12 @@ import org.jspecify.annotations.NullMarked;
 final class MqctlProcess {
     private MqctlProcess() {}
 
-    static Result run(Path home, Map<String, String> environment, long timeoutS, String... arguments)
+    static Result run(Host host, Path home, Map<String, String> environment, long timeoutS, String... arguments)
             throws IOException, InterruptedException, TimeoutException {
         List<String> command =
                 new ArrayList<>(List.of(Product.underTest().mqctl().toString()));
         command.addAll(List.of(arguments));
-        ProcessBuilder builder = new ProcessBuilder(command).directory(home.toFile());
+        ProcessBuilder builder = new ProcessBuilder(host.command(command)).directory(home.toFile());
         builder.environment().putAll(environment);
         // Otherwise the first run in each home directory starts a second JVM, which creates a class-data archive.
         Path cache = Checkout.root().resolve("integration-tests/target/mqctl");

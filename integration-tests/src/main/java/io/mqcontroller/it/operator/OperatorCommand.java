@@ -1,6 +1,7 @@
 package io.mqcontroller.it.operator;
 
 import io.mqcontroller.it.process.Checkout;
+import io.mqcontroller.it.process.Host;
 import io.mqcontroller.it.process.Patience;
 import io.mqcontroller.it.process.Product;
 import java.io.IOException;
@@ -16,19 +17,21 @@ public final class OperatorCommand {
     private final Path folder;
     private final String endpoints;
     private final boolean launcher;
+    private final Host host;
 
     /**
      * @param folder the home directory, and the base of relative paths in arguments
      * @param endpoints of the controllers to ask
      */
     public OperatorCommand(Path folder, String endpoints) {
-        this(folder, endpoints, !Product.underTest().folder().equals(Checkout.root()));
+        this(folder, endpoints, !Product.underTest().folder().equals(Checkout.root()), Host.LOCAL);
     }
 
-    private OperatorCommand(Path folder, String endpoints, boolean launcher) {
+    private OperatorCommand(Path folder, String endpoints, boolean launcher, Host host) {
         this.folder = folder.toAbsolutePath();
         this.endpoints = endpoints;
         this.launcher = launcher;
+        this.host = host;
     }
 
     /**
@@ -36,7 +39,12 @@ public final class OperatorCommand {
      * for {@code roll --exec}, default file names, the brokers of {@code upgrade check}, and relative paths inside files.
      */
     public OperatorCommand throughLauncher() {
-        return new OperatorCommand(folder, endpoints, true);
+        return new OperatorCommand(folder, endpoints, true, host);
+    }
+
+    /** Returns a copy that starts {@code bin/mqctl} on this host. */
+    public OperatorCommand on(Host other) {
+        return new OperatorCommand(folder, endpoints, true, other);
     }
 
     /** What a command said, and how it ended. */
@@ -58,7 +66,7 @@ public final class OperatorCommand {
         String command = "mqctl " + String.join(" ", arguments);
         try {
             return launcher || !MqctlThread.isSupported()
-                    ? MqctlProcess.run(folder, environment, timeoutS, arguments)
+                    ? MqctlProcess.run(host, folder, environment, timeoutS, arguments)
                     : MqctlThread.run(folder, environment, timeoutS, arguments);
         } catch (TimeoutException e) {
             throw new IllegalStateException(command + " did not end within " + timeoutS + " s", e);

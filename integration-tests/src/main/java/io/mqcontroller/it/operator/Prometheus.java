@@ -40,10 +40,18 @@ public final class Prometheus implements AutoCloseable {
      * @throws UncheckedIOException when there is no {@code prometheus} on the path
      */
     public static Prometheus start(Path folder, List<ControllerNode> controllers, Path rules) {
+        return scrape(
+                folder,
+                controllers.stream()
+                        .map(node -> node.host().at(node.httpPort()))
+                        .toList(),
+                rules);
+    }
+
+    /** The same for controllers whose HTTP ports are given as {@code host:port}. */
+    public static Prometheus scrape(Path folder, List<String> controllers, Path rules) {
         String address = "127.0.0.1:" + Ports.free();
-        String targets = controllers.stream()
-                .map(node -> Json.quote(node.host().at(node.httpPort())))
-                .collect(Collectors.joining(", ", "[", "]"));
+        String targets = controllers.stream().map(Json::quote).collect(Collectors.joining(", ", "[", "]"));
         Path configuration = folder.resolve("prometheus.yml");
         try {
             Files.writeString(configuration, """

@@ -21,6 +21,11 @@ public record Product(Path folder) {
         return new Product(given == null ? Checkout.root() : Path.of(given));
     }
 
+    /** The previous release: system property {@code it.previous}, else the build that {@code .ci/nightly} provides. */
+    public static Product previous() {
+        return new Product(Checkout.root().resolve(System.getProperty("it.previous", "target/previous-release")));
+    }
+
     /** The launcher of our daemon. */
     public Path controller() {
         return launcher("mqcontroller");

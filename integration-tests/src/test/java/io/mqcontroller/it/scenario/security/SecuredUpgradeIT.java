@@ -15,7 +15,6 @@ import io.mqcontroller.it.delivery.Check;
 import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.load.Workload;
 import io.mqcontroller.it.operator.OperatorCommand;
-import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Product;
 import io.mqcontroller.it.reference.ReplicationCapture;
 import io.mqcontroller.it.scenario.fixtures.AgentFailover;
@@ -36,8 +35,7 @@ import org.junit.jupiter.api.Test;
  */
 class SecuredUpgradeIT {
     private static final String BROKERS = "{\"accessKey\":\"inner\",\"secretKey\":\"of-all-brokers\"}";
-    private static final Product PREVIOUS =
-            new Product(Checkout.root().resolve(System.getProperty("it.previous", "target/previous-release")));
+    private static final Product PREVIOUS = Product.previous();
     private static final Pattern TERM = Pattern.compile("\"term\" : (\\d+)");
 
     private TestCluster cluster;

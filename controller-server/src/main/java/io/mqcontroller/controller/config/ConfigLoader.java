@@ -242,11 +242,20 @@ public final class ConfigLoader {
                     .forEach((name, text) -> Settings.named(name)
                             .filter(Setting::changeable)
                             .ifPresentOrElse(
-                                    setting -> take(setting, name, text, "", changes.origin()),
+                                    setting -> takeChange(setting, text, changes.origin()),
                                     () -> mistakes.add(changes.path() + ": " + name
                                             + " is not a key that can be changed at run time")));
         } catch (IOException e) {
             mistakes.add(changes.path() + ": cannot be read: " + e.getMessage());
+        }
+    }
+
+    /** Unlike a line of the file, a change that has emptied a list replaces its value. */
+    private void takeChange(Setting<?> setting, String text, String origin) {
+        if (text.isBlank() && parses(setting, "")) {
+            values.put(setting.name(), new Value("", origin));
+        } else {
+            take(setting, setting.name(), text, "", origin);
         }
     }
 

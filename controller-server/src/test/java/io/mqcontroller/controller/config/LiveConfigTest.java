@@ -39,6 +39,14 @@ class LiveConfigTest {
     }
 
     @Test
+    void anEmptiedListStaysEmptyAfterARestart() throws Exception {
+        String inFile = "trustedHosts=10.0.0.9";
+        assertEquals(Optional.empty(), reload(inFile).change(Map.of("trustedHosts", ""), "10.0.0.9:5"));
+
+        assertEquals(HostList.EMPTY, reload(inFile).trustedHosts());
+    }
+
+    @Test
     void whoWantsToKnowIsToldWhenTheNewValueHolds() {
         AtomicBoolean seen = new AtomicBoolean();
         live.whenChanged(changed -> seen.set(live.enableElectUncleanMaster()));

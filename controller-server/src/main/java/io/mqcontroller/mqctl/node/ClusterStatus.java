@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Status reports of all controllers, each about itself.
@@ -196,8 +197,12 @@ public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers, boolean 
     /** What to tell the user when no controller has reported its status. */
     public String whyUnreached() {
         return rejected
-                ? Controllers.REJECTED
+                ? Controllers.REJECTED + " (" + failures() + ")"
                 : "no controller responds; check the address, and that the controllers are running";
+    }
+
+    private String failures() {
+        return nodes.stream().map(Node::failure).distinct().collect(Collectors.joining("; "));
     }
 
     /** What is wrong with groups; empty if there is no leader, or it is too old to tell. */

@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 public final class Controllers {
     /** What a user is told whom the controllers reject. */
     public static final String REJECTED =
-            "the cluster requires TLS or credentials that this command lacks: give --ca, and --cert"
+            "the cluster requires TLS or credentials that this command lacks, or a trusted host. For credentials, give --ca, and --cert"
                     + " with --key or --user; on a controller's machine, -c controller.conf; if --endpoints or"
                     + " MQCTL_ENDPOINTS is set, a context's credentials need --context";
 

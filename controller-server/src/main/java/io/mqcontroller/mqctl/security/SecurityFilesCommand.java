@@ -8,6 +8,7 @@ import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.proto.config.BrokerConf;
 import io.mqcontroller.proto.config.GroupLimit;
 import io.mqcontroller.proto.config.RoleUri;
+import io.mqcontroller.proto.config.Secrets;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
 import io.mqcontroller.wire.tls.CertificateFolder;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -32,6 +34,7 @@ import picocli.CommandLine.Option;
 @NullMarked
 abstract class SecurityFilesCommand extends SessionCommand {
     private static final String AUTH = "org.apache.rocketmq.auth.";
+    private static final Pattern JSON_PUNCTUATION = Pattern.compile("[{}\":,]");
     private static final String ENFORCING = "-Dtls.server.mode=enforcing";
     static final String NAME_SERVER_ENVIRONMENT = "namesrv.env";
     static final String VERIFY_SERVERS = "tls.client.authServer=true";
@@ -161,6 +164,14 @@ abstract class SecurityFilesCommand extends SessionCommand {
         for (Path file : existingBrokerFiles()) {
             Map<String, String> keys = new HashMap<>(new ConfigTemplate(file, List.of()).values());
             keys.keySet().retainAll(brokerKeys("", "").keySet());
+            for (Map.Entry<String, String> key : keys.entrySet()) {
+                if (JSON_PUNCTUATION.splitAsStream(key.getValue()).anyMatch(Secrets::isSample)) {
+                    throw new CallException(
+                            ExitCode.PRECONDITION,
+                            key.getKey() + " in " + file + " has the secret of RocketMQ's sample files, which is"
+                                    + " public; put a long random secret into each group's broker.conf");
+                }
+            }
             variants.add(keys);
         }
         if (variants.size() > 1) {

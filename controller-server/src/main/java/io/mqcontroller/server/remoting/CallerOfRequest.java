@@ -1,5 +1,6 @@
 package io.mqcontroller.server.remoting;
 
+import io.mqcontroller.proto.config.Secrets;
 import io.mqcontroller.server.access.AccessControl;
 import io.mqcontroller.server.access.Caller;
 import io.mqcontroller.server.access.Caller.Proof;
@@ -76,6 +77,10 @@ final class CallerOfRequest {
         }
         if (ofConnection.role().isPresent() || !frame.has(Field.ACCESS_KEY)) {
             return ofConnection;
+        }
+        if (!textOf(frame, Field.ACCESS_KEY).equals(verifiedUser) && RequestSignature.isRight(frame, Secrets.SAMPLE)) {
+            // It guesses nothing, so it is not throttled: an unconfigured mqadmin on a trusted host signs like this.
+            return ofConnection.because("it is signed with the secret of RocketMQ's sample files, which is public");
         }
         Caller signed = access.proved(
                 ofConnection,

@@ -59,6 +59,20 @@ class SecurityUpdateTest {
     }
 
     @Test
+    void theSampleSecretIsNotPassedOn() throws IOException {
+        String conf = "group-DefaultCluster-a/broker.conf";
+        Files.writeString(
+                secured.resolve(conf), text(conf).replaceFirst("\"secretKey\":\"\\w+\"", "\"secretKey\":\"12345678\""));
+        Map<Path, String> before = files();
+
+        MqctlRun update = run("update", "--operator=bob");
+
+        assertNotEquals(0, update.exitCode());
+        assertTrue(update.text().contains("which is public"), update.text());
+        assertEquals(before, files());
+    }
+
+    @Test
     void aNewControllerJoinsWithTheSameUsers() throws Exception {
         Files.writeString(
                 secured.resolve("controller-n0/users"), "carol reader a-long-random-text\n", StandardOpenOption.APPEND);

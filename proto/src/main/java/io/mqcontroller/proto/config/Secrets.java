@@ -11,6 +11,11 @@ import java.util.stream.Stream;
 
 /** Defines what is secret in the configuration of a controller or a broker, also in lines with errors, so that nothing shows it. */
 public final class Secrets {
+    /** The secret in RocketMQ's {@code tools.yml}, with which an unconfigured {@code mqadmin} signs. */
+    public static final String SAMPLE = "12345678";
+
+    private static final String SAMPLE_OF_EXAMPLES = "1234567";
+
     /** Stands for a secret wherever values are shown. */
     public static final String NOT_SHOWN = "(not shown)";
 
@@ -45,9 +50,9 @@ public final class Secrets {
 
     private Secrets() {}
 
-    /** Whether this is the secret of RocketMQ's sample files and manuals. It proves nothing, under whatever name. */
+    /** Whether this is a secret of RocketMQ's sample files, manuals and example programs. It proves nothing, under whatever name. */
     public static boolean isSample(String secret) {
-        return secret.equals("12345678");
+        return secret.strip().equals(SAMPLE) || secret.strip().equals(SAMPLE_OF_EXAMPLES);
     }
 
     /** Whether the name of a key suggests that its value is a secret. */

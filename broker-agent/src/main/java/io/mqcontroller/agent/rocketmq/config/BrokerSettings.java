@@ -92,7 +92,6 @@ public record BrokerSettings(
         BrokerPathConfigHelper.setBrokerConfigPath(file.toString());
         store.shortRetention().ifPresent(notices::add);
         store.overruled().ifPresent(notices::add);
-        notices.addAll(CredentialsCheck.warnings(properties));
         notices.addAll(UncopiedProgress.warnings(parts));
         BrokerSettings settings = new BrokerSettings(
                 file,

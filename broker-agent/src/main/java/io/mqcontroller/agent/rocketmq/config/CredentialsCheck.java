@@ -17,24 +17,23 @@ final class CredentialsCheck {
         boolean keepsUsers =
                 !conf.getProperty("authenticationMetadataProvider", "").isBlank();
         return (keepsUsers ? Stream.of(INNER, FIRST_USER) : Stream.of(INNER))
-                .filter(key -> parse(conf, key).isEmpty())
-                .map(key -> key + " is not valid JSON; write it on one line, as "
-                        + (key.equals(INNER)
-                                ? "{\"accessKey\":\"...\",\"secretKey\":\"...\"}"
-                                : "{\"username\":\"...\",\"password\":\"...\"}"))
+                .flatMap(key -> errorIn(conf, key).stream())
                 .toList();
     }
 
-    /** The sample secret is no error here: the broker's own ACL accepts it, and controllers may not require authentication. */
-    static List<String> warnings(Properties conf) {
-        return Stream.of(INNER, FIRST_USER)
-                .filter(key -> parse(conf, key)
-                        .filter(CredentialsJson::hasSampleSecret)
-                        .isPresent())
-                .map(key -> key
-                        + " has the secret of RocketMQ's sample files, which is public and which controllers"
-                        + " reject; choose a long random secret")
-                .toList();
+    private static Optional<String> errorIn(Properties conf, String key) {
+        Optional<CredentialsJson> value = parse(conf, key);
+        if (value.isEmpty()) {
+            return Optional.of(key + " is not valid JSON; write it on one line, as "
+                    + (key.equals(INNER)
+                            ? "{\"accessKey\":\"...\",\"secretKey\":\"...\"}"
+                            : "{\"username\":\"...\",\"password\":\"...\"}"));
+        }
+        // RocketMQ would make a superuser of it, so ignoring it in the agent is not enough.
+        return value.filter(CredentialsJson::hasSampleSecret)
+                .map(
+                        sample -> key + " has the secret of RocketMQ's sample files, which is public; choose a long"
+                                + " random secret. For a running group, see \"Replacing the sample secret\" in docs/brokers.md");
     }
 
     private static Optional<CredentialsJson> parse(Properties conf, String key) {

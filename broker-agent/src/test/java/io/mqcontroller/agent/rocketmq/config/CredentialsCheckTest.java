@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.runtime.ControllerAccess.User;
 import java.util.List;
@@ -9,6 +10,8 @@ import java.util.Optional;
 import java.util.Properties;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the checks of a broker's credentials. */
 @Tag("stores")
@@ -35,11 +38,26 @@ class CredentialsCheckTest {
                         .user("accessKey", "secretKey"));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'accessKey':'rocketmq2','secretKey':'12345678'}",
+                "{'accessKey':'RocketMQ','secretKey':'1234567'}",
+                "{'accessKey':'own','secretKey':12345678}",
+                "{'accessKey':'a','secretKey':'own','alternateAccessKey':'b','alternateSecretKey':'12345678'}"
+            })
+    void aSampleSecretKeepsTheBrokerFromStarting(String json) {
+        List<String> errors = CredentialsCheck.errors(withInner(json.replace('\'', '"')));
+        assertEquals(1, errors.size());
+        assertTrue(errors.getFirst().contains("which is public"), errors::toString);
+    }
+
     @Test
-    void theSampleSecretIsAWarning() {
-        Properties sample = withInner("{\"accessKey\":\"rocketmq\",\"secretKey\":\"12345678\"}");
-        assertEquals(List.of(), CredentialsCheck.errors(sample));
-        assertEquals(1, CredentialsCheck.warnings(sample).size());
-        assertEquals(List.of(), CredentialsCheck.warnings(withInner("{\"accessKey\":\"a\",\"secretKey\":\"own\"}")));
+    void theSampleOfTheFirstUserCountsWhereRocketMqCreatesThatUser() {
+        Properties conf = withInner("{\"accessKey\":\"a\",\"secretKey\":\"own\"}");
+        conf.setProperty("initAuthenticationUser", "{\"username\":\"rocketmq\",\"password\":\"12345678\"}");
+        assertEquals(List.of(), CredentialsCheck.errors(conf));
+        conf.setProperty("authenticationMetadataProvider", "any");
+        assertEquals(1, CredentialsCheck.errors(conf).size());
     }
 }

@@ -53,7 +53,7 @@ class LayersTest {
                         resideInAnyPackage("java..", "org.jspecify..", ROOT + "core..")
                                 .or(
                                         nameMatching(
-                                                "io\\.mqcontroller\\.proto\\.config\\.(Setting.*|ValueType|ReplicationTlsMode|Addresses|ConfigFile)|\\[L.*Setting.*")))
+                                                "io\\.mqcontroller\\.proto\\.config\\.(Setting.*|ValueType|ReplicationTlsMode|PeerProfile|Addresses|ConfigFile)|\\[L.*Setting.*")))
                 .check(CLASSES);
     }
 

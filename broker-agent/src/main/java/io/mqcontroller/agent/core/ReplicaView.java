@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.core;
 
+import io.mqcontroller.proto.config.PeerProfile;
 import java.util.List;
 import java.util.Objects;
 
@@ -10,6 +11,7 @@ import java.util.Objects;
  * @param agent whether it has an agent
  * @param zone its {@code brokerZone}; empty: none, or not known
  * @param sourceHosts the IP addresses from which it has connected to the controllers; empty: none is known
+ * @param profile what its agent has reported to the leader
  */
 public record ReplicaView(
         long brokerId,
@@ -18,7 +20,8 @@ public record ReplicaView(
         boolean alive,
         boolean agent,
         String zone,
-        List<String> sourceHosts) {
+        List<String> sourceHosts,
+        PeerProfile profile) {
     public ReplicaView {
         Objects.requireNonNull(address, "address");
         Objects.requireNonNull(haAddress, "haAddress");
@@ -27,7 +30,7 @@ public record ReplicaView(
     }
 
     public ReplicaView(long brokerId, String address, String haAddress, boolean alive, boolean agent, String zone) {
-        this(brokerId, address, haAddress, alive, agent, zone, List.of());
+        this(brokerId, address, haAddress, alive, agent, zone, List.of(), PeerProfile.PLAIN);
     }
 
     public ReplicaView(long brokerId, String address, String haAddress, boolean alive, boolean agent) {

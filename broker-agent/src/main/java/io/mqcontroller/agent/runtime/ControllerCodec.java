@@ -19,6 +19,8 @@ import io.mqcontroller.agent.core.health.WorkProgress;
 import io.mqcontroller.agent.spi.BrokerReplica;
 import io.mqcontroller.agent.spi.Durability;
 import io.mqcontroller.agent.spi.StoreCondition;
+import io.mqcontroller.proto.config.PeerProfile;
+import io.mqcontroller.proto.config.ReplicationTlsMode;
 import io.mqcontroller.proto.controller.AgentRole;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.AlterSyncStateSetRequest;
@@ -160,6 +162,7 @@ public final class ControllerCodec {
         AgentStatus.Builder status = AgentStatus.newBuilder()
                 .setLeaseRemainingMs(heartbeat.status().leaseRemainingMs())
                 .setFencings(heartbeat.status().fencings())
+                .setPeerTokenDigest(replica.peerTokenDigest())
                 .setZone(zone);
         heartbeat.status().slaves().forEach(slave -> status.addSlaves(status(slave)));
         replica.logComparison().ifPresent(comparison -> status.setLogComparison(message(comparison)));
@@ -497,7 +500,19 @@ public final class ControllerCodec {
                 replica.getAlive(),
                 replica.getAgent(),
                 replica.getZone(),
-                replica.getSourceHostsList());
+                replica.getSourceHostsList(),
+                profile(replica));
+    }
+
+    /** A leader of 0.7.0 passes no report on, so each replica's own announcement decides on TLS. */
+    private static PeerProfile profile(io.mqcontroller.proto.controller.ReplicaView replica) {
+        return replica.hasReplicationTls() && replica.getAgent()
+                ? new PeerProfile(
+                        Optional.of(replica.getReplicationTls())
+                                .filter(mode -> !mode.isEmpty())
+                                .map(ReplicationTlsMode::announced),
+                        replica.getPeerTokenDigest())
+                : PeerProfile.PLAIN;
     }
 
     private static AckRule ackRule(io.mqcontroller.proto.controller.AckRule rule) {

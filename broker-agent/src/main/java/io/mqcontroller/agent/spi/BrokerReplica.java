@@ -231,6 +231,11 @@ public interface BrokerReplica {
         return Optional.empty();
     }
 
+    /** The hash of the token by which other agents recognize this broker's requests; empty if it sends none. From any thread. */
+    default String peerTokenDigest() {
+        return "";
+    }
+
     /** What the broker measures of its sends, its disk and its peers; empty if unknown. From any thread, and without blocking. */
     default Optional<HealthReport> health() {
         return Optional.empty();

@@ -2,6 +2,7 @@ package io.mqcontroller.controller.api;
 
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.proto.config.PeerProfile;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -13,13 +14,15 @@ import java.util.SortedMap;
  * @param alive whether each replica is alive just now
  * @param haAddresses from which slaves copy the logs of replicas, where known
  * @param zones of the replicas, where known
+ * @param profiles of the replicas, as far as their agents have reported to this leader
  */
 public record RoleView(
         BrokerGroup group,
         boolean masterAlive,
         SortedMap<BrokerId, Boolean> alive,
         SortedMap<BrokerId, String> haAddresses,
-        SortedMap<BrokerId, String> zones) {
+        SortedMap<BrokerId, String> zones,
+        SortedMap<BrokerId, PeerProfile> profiles) {
     public RoleView {
         Objects.requireNonNull(group, "group");
     }

@@ -3,6 +3,7 @@ package io.mqcontroller.controller.liveness;
 import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.ReplicaReport;
+import io.mqcontroller.proto.config.PeerProfile;
 import io.mqcontroller.raft.core.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,7 @@ final class ReplicaLife {
     Fitness fitness = Fitness.FIT;
     String haAddress = "";
     String zone = "";
+    PeerProfile profile = PeerProfile.UNKNOWN;
     boolean unready;
     Candidacy candidacy = Candidacy.UNKNOWN;
 

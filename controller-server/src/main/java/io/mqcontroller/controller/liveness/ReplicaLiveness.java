@@ -7,6 +7,7 @@ import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.ReplicaReport;
+import io.mqcontroller.proto.config.PeerProfile;
 import io.mqcontroller.proto.config.SettingValues;
 import io.mqcontroller.raft.core.NodeId;
 import java.util.ArrayList;
@@ -188,6 +189,17 @@ public final class ReplicaLiveness {
     public void setZone(ReplicaKey key, String zone) {
         ReplicaLife life = findOrCreate(key);
         life.zone = life.zone.equals(zone) ? life.zone : zone;
+    }
+
+    /** What the replica's agent reported last, also if it has died since. */
+    public PeerProfile profileOf(ReplicaKey key) {
+        ReplicaLife life = find(key.group(), key.id());
+        return life == null ? PeerProfile.UNKNOWN : life.profile;
+    }
+
+    public void setProfile(ReplicaKey key, PeerProfile profile) {
+        ReplicaLife life = findOrCreate(key);
+        life.profile = life.profile.equals(profile) ? life.profile : profile;
     }
 
     public void setUnready(ReplicaKey key, boolean unready) {

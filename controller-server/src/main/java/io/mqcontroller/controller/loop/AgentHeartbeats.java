@@ -36,6 +36,9 @@ import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Limits;
 import io.mqcontroller.controller.state.Refusal;
+import io.mqcontroller.proto.config.PeerProfile;
+import io.mqcontroller.proto.config.ReplicationTlsMode;
+import io.mqcontroller.proto.controller.AgentStatus;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -201,6 +204,7 @@ final class AgentHeartbeats {
         noteMissedMaster(heartbeat, group.get());
         liveness.setAgentConnection(replica, heartbeat.connection().value());
         liveness.setZone(replica, heartbeat.status().getZone());
+        liveness.setProfile(replica, profileIn(heartbeat.status()));
         elections.causes().failedSends().onFailed(key, statuses.newlyFailedSends(replica, heartbeat), clock.nowMs());
         observer.onAgentHeartbeat(statuses.take(replica, heartbeat));
         statuses.takeClock(group.get(), heartbeat, clock);
@@ -219,6 +223,16 @@ final class AgentHeartbeats {
         if (heartbeat.masterGone() && follows && group.master().isPresent()) {
             liveness.missed(new ReplicaKey(group.key(), group.master().get()), clock.nowMs());
         }
+    }
+
+    /** An agent that has just started has not sampled its health yet. */
+    private static PeerProfile profileIn(AgentStatus status) {
+        return new PeerProfile(
+                status.hasHealth()
+                        ? Optional.of(ReplicationTlsMode.announced(
+                                status.getHealth().getReplicationTls().getMode()))
+                        : Optional.empty(),
+                status.getPeerTokenDigest());
     }
 
     private static Optional<Reply.Refused<LeaseAnswer>> refused(Refusal refusal, String message) {

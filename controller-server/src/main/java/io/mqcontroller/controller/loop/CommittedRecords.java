@@ -171,6 +171,10 @@ final class CommittedRecords {
         } else if (record instanceof MetadataRecord.SyncStateSetChanged changed && effect.own()) {
             observer.onSyncStateSetAltered(changed.group());
             log.committed().metadata().group(changed.group()).ifPresent(announcer::announceToAgents);
+        } else if (record instanceof MetadataRecord.OfGroup change && effect.own() && introducesReplica(record)) {
+            // The other agents reject a replica that they do not know, and it calls its master before their next
+            // heartbeat.
+            log.committed().metadata().group(change.group()).ifPresent(announcer::announceToAgents);
         } else if (record instanceof MetadataRecord.ReplicasRemoved removed) {
             removed.ids().forEach(id -> forgetReplica(new ReplicaKey(removed.group(), id)));
             elections.mayBeNeeded(removed.group());
@@ -179,6 +183,10 @@ final class CommittedRecords {
         } else if (record instanceof MetadataRecord.GroupRemoved removed) {
             forgetGroup(removed.group());
         }
+    }
+
+    private static boolean introducesReplica(MetadataRecord record) {
+        return record instanceof MetadataRecord.ReplicaAdded || record instanceof MetadataRecord.ReplicaRegistered;
     }
 
     private void forgetGroup(GroupKey group) {

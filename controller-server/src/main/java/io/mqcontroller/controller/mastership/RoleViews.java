@@ -5,6 +5,7 @@ import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.proto.config.PeerProfile;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -15,15 +16,18 @@ public final class RoleViews {
     public static RoleView of(BrokerGroup group, ReplicaLiveness liveness) {
         SortedMap<BrokerId, Boolean> alive = new TreeMap<>();
         SortedMap<BrokerId, String> haAddresses = new TreeMap<>();
+        SortedMap<BrokerId, PeerProfile> profiles = new TreeMap<>();
         for (BrokerId id : group.replicas().keySet()) {
             alive.put(id, liveness.isAlive(group.key(), id));
-            String haAddress = liveness.haAddressOf(new ReplicaKey(group.key(), id));
+            ReplicaKey key = new ReplicaKey(group.key(), id);
+            profiles.put(id, liveness.profileOf(key));
+            String haAddress = liveness.haAddressOf(key);
             if (!haAddress.isEmpty()) {
                 haAddresses.put(id, haAddress);
             }
         }
         boolean masterAlive =
                 group.master().isPresent() && alive.getOrDefault(group.master().get(), false);
-        return new RoleView(group, masterAlive, alive, haAddresses, liveness.zonesOf(group));
+        return new RoleView(group, masterAlive, alive, haAddresses, liveness.zonesOf(group), profiles);
     }
 }

@@ -10,6 +10,8 @@ import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Replica;
+import io.mqcontroller.proto.config.PeerProfile;
+import io.mqcontroller.proto.config.ReplicationTlsMode;
 import io.mqcontroller.proto.controller.DrainReply;
 import io.mqcontroller.proto.controller.DrainedReplica;
 import io.mqcontroller.proto.controller.ElectMasterReply;
@@ -97,6 +99,7 @@ public final class AgentAnswers {
             message.addSyncStateSet(member.value());
         }
         for (Replica replica : group.replicas().values()) {
+            PeerProfile profile = view.profiles().getOrDefault(replica.id(), PeerProfile.UNKNOWN);
             message.addReplicas(ReplicaView.newBuilder()
                     .setBrokerId(replica.id().value())
                     .setAddress(replica.address())
@@ -104,6 +107,9 @@ public final class AgentAnswers {
                     .setAlive(view.alive().getOrDefault(replica.id(), false))
                     .setAgent(replica.agent())
                     .setZone(view.zones().getOrDefault(replica.id(), ""))
+                    .setReplicationTls(
+                            profile.tls().map(ReplicationTlsMode::text).orElse(""))
+                    .setPeerTokenDigest(profile.tokenDigest())
                     .setDrained(replica.drained()));
         }
         return message.build();

@@ -55,6 +55,7 @@ public final class CoreHarness {
     public final FakeConsensus raft = new FakeConsensus(SELF);
     final List<String> notified = new ArrayList<>();
     final List<String> pushed = new ArrayList<>();
+    RoleView lastPush;
     final List<NodeId> leaders = new ArrayList<>();
     final Recorder observer = new Recorder();
     final List<HistoryEvent> history = new ArrayList<>();
@@ -194,6 +195,7 @@ public final class CoreHarness {
 
         @Override
         public void notifyAgent(ConnectionId connection, RoleView view) {
+            lastPush = view;
             pushed.add(connection.value() + describe(view.group()) + " set "
                     + view.group().syncStateSet().describeMembers());
         }

@@ -80,7 +80,7 @@ public final class FakeControllerService implements ControllerService {
         TreeMap<BrokerId, Boolean> alive = new TreeMap<>();
         alive.put(new BrokerId(1), masterAlive);
         alive.put(new BrokerId(2), false);
-        return new RoleView(group, masterAlive, alive, new TreeMap<>(), new TreeMap<>());
+        return new RoleView(group, masterAlive, alive, new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
     }
 
     /** All of {@link #GROUP}, whose master is alive. */

@@ -6,6 +6,7 @@ import io.mqcontroller.agent.rocketmq.authentication.BrokerCredentials;
 import io.mqcontroller.agent.rocketmq.authentication.CredentialsQuestion;
 import io.mqcontroller.agent.rocketmq.authentication.KnownReplicas;
 import io.mqcontroller.agent.rocketmq.authentication.ReplicaAuthenticator;
+import io.mqcontroller.agent.rocketmq.authentication.ReplicaQuestions;
 import io.mqcontroller.agent.rocketmq.authentication.ReplicationProbe;
 import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
 import io.mqcontroller.agent.rocketmq.forwarding.BornHosts;
@@ -66,7 +67,6 @@ final class BrokerAuthentication {
 
     ReplicaAuthenticator replicationPort(Peers peers) {
         GroupIdentity group = GroupIdentity.of(settings.broker());
-        return new ReplicaAuthenticator(
-                credentials, group, tls, replicas, address -> CredentialsQuestion.ask(peers, group, address));
+        return new ReplicaAuthenticator(credentials, group, tls, replicas, ReplicaQuestions.through(peers, group));
     }
 }

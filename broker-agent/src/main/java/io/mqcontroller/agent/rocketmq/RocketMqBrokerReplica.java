@@ -27,6 +27,7 @@ import io.mqcontroller.agent.rocketmq.log.LastWriterSearch;
 import io.mqcontroller.agent.rocketmq.log.LogExtentWatch;
 import io.mqcontroller.agent.rocketmq.logging.UnfitNotice;
 import io.mqcontroller.agent.rocketmq.peers.LeaseQuestions;
+import io.mqcontroller.agent.rocketmq.peers.PeerToken;
 import io.mqcontroller.agent.rocketmq.peers.Peers;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
@@ -408,6 +409,11 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     @Override
     public Optional<StoreCondition> storeCondition() {
         return Optional.of(health.condition());
+    }
+
+    @Override
+    public String peerTokenDigest() {
+        return PeerToken.OWN_DIGEST;
     }
 
     @Override

@@ -18,7 +18,7 @@ public record CredentialsQuestion(BrokerCredentials own, ReplicationTlsMode tls)
     private static final String FIELD = "authenticates";
     private static final String PROCESS_FIELD = "process";
     private static final String TLS_FIELD = "replicationTls";
-    private static final long TIMEOUT_MS = 1_500;
+    static final long TIMEOUT_MS = 1_500;
 
     /** Says what a replica can do. */
     public enum Answer {

@@ -2,7 +2,11 @@ package io.mqcontroller.agent.rocketmq.authentication;
 
 import io.mqcontroller.agent.core.ReplicaView;
 import io.mqcontroller.agent.runtime.HostLookup;
+import io.mqcontroller.proto.config.AddressRanges;
+import io.mqcontroller.proto.config.PeerProfile;
+import io.mqcontroller.proto.config.ReplicationTlsMode;
 import io.netty.channel.Channel;
+import io.netty.util.AttributeKey;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -10,55 +14,157 @@ import java.net.NetworkInterface;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.SequencedSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Tells which replicas the controllers know for this group, and whether a connection comes from one of their machines. It looks at
- * sockets, never at PROXY headers, and may wait for the name service.
+ * Tells which replicas the controllers have admitted to this group, and whether a connection comes from one of their machines. It looks at
+ * sockets, never at PROXY headers, and may wait for the name service. It needs no controller, because the agent keeps the last view.
  */
 public final class KnownReplicas {
     private static final int MAX_SIGNING_HOSTS = 256;
+    private static final int MAX_PROVEN_HOSTS = 8;
 
-    private final Supplier<List<ReplicaView>> replicas;
+    /** The replica from whose machine a connection comes, so that only its first request can wait for the name service. */
+    private static final AttributeKey<Long> REPLICA = AttributeKey.valueOf("mqagent-replica");
+
+    private final Supplier<List<ReplicaView>> views;
+    private final Predicate<InetAddress> trusted;
     /** Oldest first. Behind NAT, or with several interfaces, a broker connects from another address than it has registered. */
-    private final Set<InetAddress> signingHosts = new LinkedHashSet<>();
+    private final SequencedSet<InetAddress> signingHosts = new LinkedHashSet<>();
 
-    public KnownReplicas(Supplier<List<ReplicaView>> replicas) {
-        this.replicas = replicas;
+    private List<ReplicaView> lastView = List.of();
+    private List<Known> known = List.of();
+
+    /**
+     * Holds a replica with what a new leader does not know yet.
+     *
+     * @param provenHosts those that the replica itself has shown to be its own, oldest first; guarded by the outer object
+     */
+    private record Known(
+            ReplicaView view, String haAddress, PeerProfile profile, SequencedSet<InetAddress> provenHosts) {
+        Known(ReplicaView view) {
+            this(view, view.haAddress(), view.profile(), new LinkedHashSet<>());
+        }
+
+        Known with(ReplicaView next) {
+            PeerProfile reported = view.agent() ? next.profile().orElse(profile) : next.profile();
+            return next.address().equals(view.address())
+                    ? new Known(next, next.haAddress().isEmpty() ? haAddress : next.haAddress(), reported, provenHosts)
+                    : new Known(next, next.haAddress(), reported, new LinkedHashSet<>());
+        }
+    }
+
+    /** Trusts no other host. */
+    public KnownReplicas(Supplier<List<ReplicaView>> views) {
+        this(views, host -> false);
+    }
+
+    /** @param trusted whether a host is this broker's own, or one that the controllers trust */
+    public KnownReplicas(Supplier<List<ReplicaView>> views, Predicate<InetAddress> trusted) {
+        this.views = views;
+        this.trusted = trusted;
+    }
+
+    private synchronized List<Known> all() {
+        List<ReplicaView> view = views.get();
+        if (!view.equals(lastView)) {
+            lastView = view;
+            known = view.stream()
+                    .map(next -> withId(known, next.brokerId())
+                            .map(earlier -> earlier.with(next))
+                            .orElseGet(() -> new Known(next)))
+                    .toList();
+        }
+        return known;
+    }
+
+    private static Optional<Known> withId(List<Known> replicas, long brokerId) {
+        return replicas.stream()
+                .filter(replica -> replica.view.brokerId() == brokerId)
+                .findFirst();
+    }
+
+    /** True until this broker has registered. */
+    boolean isEmpty() {
+        return all().isEmpty();
     }
 
     Optional<ReplicaView> find(long brokerId) {
-        return replicas.get().stream()
-                .filter(replica -> replica.brokerId() == brokerId)
-                .findFirst();
+        return withId(all(), brokerId).map(Known::view);
+    }
+
+    /** The mode that a replica has reported to the controllers. Without a report it counts as able to encrypt. */
+    ReplicationTlsMode tlsOf(long brokerId) {
+        return withId(all(), brokerId).flatMap(replica -> replica.profile.tls()).orElse(ReplicationTlsMode.PERMISSIVE);
+    }
+
+    boolean isTrusted(InetAddress host) {
+        return trusted.test(host);
     }
 
     /** Records that a request signed with the brokers' credentials came from this address. */
     synchronized void onSignedRequest(InetAddress source) {
-        signingHosts.remove(source);
-        signingHosts.add(source);
-        if (signingHosts.size() > MAX_SIGNING_HOSTS) {
-            signingHosts.remove(signingHosts.iterator().next());
+        add(source, signingHosts, MAX_SIGNING_HOSTS);
+    }
+
+    /** Records the source of a request, if its token is that of a replica. */
+    synchronized void onToken(String digest, InetAddress source) {
+        all().stream()
+                .filter(replica -> replica.profile.tokenDigest().equals(digest))
+                .forEach(replica -> add(source, replica.provenHosts, MAX_PROVEN_HOSTS));
+    }
+
+    /** Records a host that the replica, asked at its registered address, has named as its own. */
+    synchronized void onOwnHost(long brokerId, InetAddress host) {
+        withId(all(), brokerId).ifPresent(replica -> add(host, replica.provenHosts, MAX_PROVEN_HOSTS));
+    }
+
+    private static void add(InetAddress host, SequencedSet<InetAddress> hosts, int limit) {
+        hosts.addLast(host);
+        if (hosts.size() > limit) {
+            hosts.removeFirst();
         }
     }
 
-    private synchronized boolean hasSigned(InetAddress source) {
-        return signingHosts.contains(source);
-    }
-
     public boolean isFromAny(Channel channel) {
-        return channel.remoteAddress() instanceof InetSocketAddress remote
-                && channel.localAddress() instanceof InetSocketAddress local
-                && replicas.get().stream()
-                        .anyMatch(replica -> isFrom(replica, remote.getAddress(), local.getAddress()));
+        List<Known> replicas = all();
+        Long verified = channel.attr(REPLICA).get();
+        if (verified != null && withId(replicas, verified).isPresent()) {
+            return true;
+        }
+        if (!(channel.remoteAddress() instanceof InetSocketAddress remote
+                && channel.localAddress() instanceof InetSocketAddress local)) {
+            return false;
+        }
+        Optional<Known> found = replicas.stream()
+                .filter(replica -> hasUsed(replica, remote.getAddress()))
+                .findFirst()
+                .or(() -> replicas.stream()
+                        .filter(replica -> listensAt(replica, remote.getAddress(), local.getAddress()))
+                        .findFirst());
+        found.ifPresent(replica -> channel.attr(REPLICA).set(replica.view.brokerId()));
+        return found.isPresent();
     }
 
     /** @param local this end of the connection */
-    boolean isFrom(ReplicaView replica, InetAddress remote, InetAddress local) {
-        return hasSigned(remote)
-                || leadsTo(replica.address(), remote, local)
-                || leadsTo(replica.haAddress(), remote, local);
+    boolean isFrom(long brokerId, InetAddress remote, InetAddress local) {
+        return withId(all(), brokerId)
+                .filter(replica -> hasUsed(replica, remote) || listensAt(replica, remote, local))
+                .isPresent();
+    }
+
+    private synchronized boolean hasUsed(Known replica, InetAddress source) {
+        return signingHosts.contains(source)
+                || replica.provenHosts.contains(source)
+                || replica.view.sourceHosts().stream()
+                        .flatMap(host -> AddressRanges.literal(host).stream())
+                        .anyMatch(source::equals);
+    }
+
+    private static boolean listensAt(Known replica, InetAddress remote, InetAddress local) {
+        return leadsTo(replica.view.address(), remote, local) || leadsTo(replica.haAddress, remote, local);
     }
 
     private static boolean leadsTo(String address, InetAddress remote, InetAddress local) {

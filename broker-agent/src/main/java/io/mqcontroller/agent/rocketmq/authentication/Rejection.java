@@ -13,8 +13,9 @@ enum Rejection {
                     + " brokers the same credentials"),
     FOREIGN_ADDRESS(
             3,
-            "the slave does not authenticate, and does not connect from its registered address;"
-                    + " give it the master's innerClientAuthenticationCredentials"),
+            "the slave connects from an unknown address; give both brokers the same"
+                    + " innerClientAuthenticationCredentials or, if they have none, add that address to the"
+                    + " controllers' trustedHosts"),
     UNREACHABLE(
             4,
             "the slave does not authenticate, and its registered address does not respond;"
@@ -22,7 +23,11 @@ enum Rejection {
     PLAINTEXT(
             5,
             "the slave does not use TLS, and the master has replicationTls=enforcing; give the slave the current agent"
-                    + " and a certificate");
+                    + " and a certificate"),
+    DOWNGRADE(
+            6,
+            "the slave does not use TLS, although both brokers have certificates; \"mqctl group describe\" shows why"
+                    + " their handshake fails");
 
     final int code;
     final String reason;

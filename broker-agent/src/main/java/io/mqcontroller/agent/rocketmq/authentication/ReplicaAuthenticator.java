@@ -8,6 +8,7 @@ import io.mqcontroller.agent.rocketmq.link.ReplicationTls;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.proto.config.ReplicationTlsMode;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
@@ -16,15 +17,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLException;
 
 /**
- * Decides whether a connection to the replication port is a replica of this group. A replica that can authenticate must do so; any other
- * must connect from its own machine.
+ * Decides whether a connection to the replication port is an admitted replica of this group. If both brokers have credentials, the
+ * slave must prove them; any other slave must connect from its own machine. If both have certificates, the connection must be encrypted.
  */
-public final class ReplicaAuthenticator {
+public sealed class ReplicaAuthenticator {
     /** A new replica connects before its master has been told of it. RocketMQ's slave repeats its handshake after 5 s. */
     private static final long REGISTRATION_MS = 3_000;
 
@@ -32,20 +32,19 @@ public final class ReplicaAuthenticator {
     private final GroupIdentity group;
     private final ReplicationTls tls;
     private final KnownReplicas replicas;
-    private final Function<String, Answer> askReplica;
+    private final ReplicaQuestions askReplica;
     private final long registrationMs;
     private final SecureRandom random = new SecureRandom();
     private final RejectionLog log = new RejectionLog();
     /** The replicas that are known to authenticate, until they say otherwise at their own address. */
     private final Set<Long> authenticating = ConcurrentHashMap.newKeySet();
 
-    /** @param askReplica puts the {@link CredentialsQuestion} to an address */
     public ReplicaAuthenticator(
             BrokerCredentials credentials,
             GroupIdentity group,
             ReplicationTls tls,
             KnownReplicas replicas,
-            Function<String, Answer> askReplica) {
+            ReplicaQuestions askReplica) {
         this(credentials, group, tls, replicas, askReplica, REGISTRATION_MS);
     }
 
@@ -54,7 +53,7 @@ public final class ReplicaAuthenticator {
             GroupIdentity group,
             ReplicationTls tls,
             KnownReplicas replicas,
-            Function<String, Answer> askReplica,
+            ReplicaQuestions askReplica,
             long registrationMs) {
         this.credentials = credentials;
         this.group = group;
@@ -64,18 +63,30 @@ public final class ReplicaAuthenticator {
         this.registrationMs = registrationMs;
     }
 
-    /** For a broker without credentials, whose port is open to all. */
+    /** For a store that runs without a broker, and therefore without controllers. */
     public static ReplicaAuthenticator open() {
-        return new ReplicaAuthenticator(
-                new BrokerCredentials(List.of()),
-                new GroupIdentity("", ""),
-                ReplicationTls.off(""),
-                new KnownReplicas(List::of),
-                address -> Answer.NONE);
+        return new Open();
     }
 
-    public boolean isEnforced() {
-        return credentials.areConfigured();
+    private static final class Open extends ReplicaAuthenticator {
+        Open() {
+            super(
+                    new BrokerCredentials(List.of()),
+                    new GroupIdentity("", ""),
+                    ReplicationTls.off(),
+                    new KnownReplicas(List::of),
+                    address -> Answer.NONE);
+        }
+
+        @Override
+        public boolean isRemoved(long brokerId) {
+            return false;
+        }
+
+        @Override
+        Optional<Rejection> check(Link link, SlaveHandshake handshake) {
+            return Optional.empty();
+        }
     }
 
     public ReplicationTls tls() {
@@ -87,9 +98,19 @@ public final class ReplicaAuthenticator {
         return new SlaveAuthentication(credentials, group);
     }
 
+    /**
+     * The mode by which this slave connects to its master. An attacker on the path can remove the master's announcement, but not what
+     * the master has reported to the controllers.
+     *
+     * @param announced empty if only the master's replication port responds
+     */
+    public ReplicationTlsMode tlsOfMaster(long masterId, Optional<ReplicationTlsMode> announced) {
+        return announced.filter(mode -> mode != ReplicationTlsMode.OFF).orElseGet(() -> replicas.tlsOf(masterId));
+    }
+
     /** Whether a replica that was accepted has been removed from the group since. */
     public boolean isRemoved(long brokerId) {
-        return isEnforced() && replicas.find(brokerId).isEmpty();
+        return replicas.find(brokerId).isEmpty();
     }
 
     /**
@@ -128,12 +149,18 @@ public final class ReplicaAuthenticator {
         return handshake;
     }
 
-    private Optional<Rejection> check(Link link, SlaveHandshake handshake) throws IOException, InterruptedException {
-        if (!isEnforced()) {
-            return Optional.empty();
-        }
+    Optional<Rejection> check(Link link, SlaveHandshake handshake) throws IOException, InterruptedException {
         long id = handshake.brokerId();
-        return handshake.offersProof() ? authenticate(link, id) : checkWithoutProof(link, id);
+        Optional<Rejection> rejection = credentials.areConfigured() && handshake.offersProof()
+                ? authenticate(link, id)
+                : checkWithoutProof(link, id);
+        if (rejection.isPresent() || link.isEncrypted() || tls.mode() == ReplicationTlsMode.OFF) {
+            return rejection;
+        }
+        // A slave that has just started may connect before its report arrives here.
+        return await(() -> replicas.tlsOf(id) == ReplicationTlsMode.OFF)
+                ? Optional.empty()
+                : Optional.of(Rejection.DOWNGRADE);
     }
 
     private Optional<Rejection> authenticate(Link link, long id) throws IOException, InterruptedException {
@@ -145,7 +172,7 @@ public final class ReplicaAuthenticator {
                 || !credentials.verify(AuthenticationFrames.statement(nonce, id, group), proof)) {
             return Optional.of(Rejection.WRONG_CREDENTIALS);
         }
-        if (await(id, replica -> true).isEmpty()) {
+        if (awaitReplica(id).isEmpty()) {
             return Optional.of(Rejection.UNKNOWN_REPLICA);
         }
         authenticating.add(id);
@@ -153,14 +180,17 @@ public final class ReplicaAuthenticator {
     }
 
     private Optional<Rejection> checkWithoutProof(Link link, long id) throws IOException, InterruptedException {
-        Socket socket = link.socket().socket();
-        Optional<ReplicaView> found =
-                await(id, replica -> replicas.isFrom(replica, socket.getInetAddress(), socket.getLocalAddress()));
+        Optional<ReplicaView> found = awaitReplica(id);
         if (found.isEmpty()) {
-            return Optional.of(replicas.find(id).isEmpty() ? Rejection.UNKNOWN_REPLICA : Rejection.FOREIGN_ADDRESS);
+            return Optional.of(Rejection.UNKNOWN_REPLICA);
+        } else if (!comesFrom(found.get(), link.socket().socket())) {
+            return Optional.of(Rejection.FOREIGN_ADDRESS);
+        } else if (!credentials.areConfigured()) {
+            return Optional.empty();
         }
-        ReplicaView replica = found.get();
-        return switch (replica.agent() ? askReplica.apply(replica.address()) : Answer.CANNOT_AUTHENTICATE) {
+        // The view may have changed during the wait.
+        ReplicaView replica = replicas.find(id).orElseGet(found::get);
+        return switch (replica.agent() ? askReplica.authenticates(replica.address()) : Answer.CANNOT_AUTHENTICATE) {
             case AUTHENTICATES -> {
                 authenticating.add(id);
                 yield authenticate(link, id);
@@ -175,11 +205,30 @@ public final class ReplicaAuthenticator {
         };
     }
 
-    private Optional<ReplicaView> await(long id, Predicate<ReplicaView> matches) throws InterruptedException {
-        Wait.until(() -> replicas.find(id).filter(matches).isPresent(), registrationMs);
+    private boolean comesFrom(ReplicaView replica, Socket socket) throws InterruptedException {
+        InetAddress source = socket.getInetAddress();
+        // Credentials are meant to keep the other programs of a trusted network out too.
+        BooleanSupplier matches = () -> replicas.isFrom(replica.brokerId(), source, socket.getLocalAddress())
+                || (!credentials.areConfigured() && replicas.isTrusted(source));
+        if (matches.getAsBoolean()) {
+            return true;
+        }
+        if (!replica.agent() && askReplica.replicationHosts(replica.address()).contains(source)) {
+            replicas.onOwnHost(replica.brokerId(), source);
+        }
+        return await(matches);
+    }
+
+    private Optional<ReplicaView> awaitReplica(long id) throws InterruptedException {
+        await(() -> replicas.find(id).isPresent());
+        return replicas.find(id);
+    }
+
+    private boolean await(BooleanSupplier condition) throws InterruptedException {
+        boolean holds = Wait.until(condition::getAsBoolean, registrationMs);
         if (Thread.interrupted()) {
             throw new InterruptedException("the connection was dropped");
         }
-        return replicas.find(id).filter(matches);
+        return holds;
     }
 }

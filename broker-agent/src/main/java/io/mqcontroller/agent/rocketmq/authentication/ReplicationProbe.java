@@ -11,7 +11,6 @@ import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.ThreadLocalRandom;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -38,20 +37,7 @@ public record ReplicationProbe(BrokerCredentials credentials, GroupIdentity grou
      * @param process what the broker has responded to the {@link CredentialsQuestion}, like its mode
      */
     public void send(String address, long process, ReplicationTlsMode mode, int timeoutMs) throws IOException {
-        if (tls.appliesTo(mode)) {
-            try {
-                exchange(address, process, true, timeoutMs);
-                return;
-            } catch (SSLException e) {
-                if (tls.isRequiredWith(mode)) {
-                    throw e;
-                }
-            }
-        }
-        exchange(address, process, false, timeoutMs);
-    }
-
-    private void exchange(String address, long process, boolean encrypts, int timeoutMs) throws IOException {
+        boolean encrypts = tls.appliesTo(mode);
         byte[] frame = ByteBuffer.allocate(SlaveHandshake.BYTES)
                 .putInt(MAGIC)
                 .putInt(credentials.areConfigured() ? 1 : 0)

@@ -15,8 +15,8 @@ import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Decides which links are encrypted. Two replicas encrypt unless one of them is off. If neither enforces and a handshake fails, they
- * replicate in plaintext and report why, so that an upgrade never costs a group its slaves. For any thread.
+ * Decides which links are encrypted. Two replicas encrypt unless one of them is off. If their handshake fails, they do not replicate, and
+ * report why. For any thread.
  */
 @NullMarked
 public final class ReplicationTls {
@@ -28,39 +28,24 @@ public final class ReplicationTls {
 
     private final ReplicationTlsMode mode;
     private final Supplier<ReplicaCertificates> certificates;
-    private final String ownProblem;
     private final Map<String, Failure> failures = new ConcurrentSkipListMap<>();
 
     private record Failure(String cause, long atMs) {}
 
     /** @param certificates called for each connection, so that renewed files apply */
     public ReplicationTls(ReplicationTlsMode mode, Supplier<ReplicaCertificates> certificates) {
-        this(mode, certificates, "");
-    }
-
-    private ReplicationTls(ReplicationTlsMode mode, Supplier<ReplicaCertificates> certificates, String ownProblem) {
         this.mode = mode;
         this.certificates = certificates;
-        this.ownProblem = ownProblem;
     }
 
-    /** @param problem why this broker cannot encrypt although it should; empty if it need not */
-    public static ReplicationTls off(String problem) {
-        return new ReplicationTls(
-                OFF,
-                () -> {
-                    throw new IllegalStateException("replicationTls is off");
-                },
-                problem);
+    public static ReplicationTls off() {
+        return new ReplicationTls(OFF, () -> {
+            throw new IllegalStateException("replicationTls is off");
+        });
     }
 
     public ReplicationTlsMode mode() {
         return mode;
-    }
-
-    /** Whether a link to a replica in that mode must be encrypted. */
-    public boolean isRequiredWith(ReplicationTlsMode peer) {
-        return mode == ENFORCING || peer == ENFORCING;
     }
 
     /**
@@ -92,12 +77,7 @@ public final class ReplicationTls {
         return mode != OFF && peer != OFF;
     }
 
-    /** Whether a handshake with this address would probably fail again. */
-    public boolean hasFailedWith(String address) {
-        return recentFailures().containsKey(address);
-    }
-
-    /** @throws SSLException if either side rejects the other. A timeout or a reset is another exception, and no reason for plaintext. */
+    /** @throws SSLException if either side rejects the other. A timeout or a reset is another exception. */
     public void connect(Link link, String address) throws IOException {
         try {
             certificates.get().connect(link);
@@ -114,7 +94,7 @@ public final class ReplicationTls {
                 .findFirst()
                 .map(failure -> "TLS with " + failure.getKey() + " fails: "
                         + failure.getValue().cause());
-        return failed.orElse(ownProblem);
+        return failed.orElse("");
     }
 
     private Map<String, Failure> recentFailures() {

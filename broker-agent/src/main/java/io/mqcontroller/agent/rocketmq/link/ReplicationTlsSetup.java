@@ -22,7 +22,7 @@ public final class ReplicationTlsSetup {
     /**
      * TLS is off, in any mode, if the JVM options name no certificates.
      *
-     * @throws IllegalArgumentException if the broker is to enforce TLS, and its settings or certificates are unusable
+     * @throws IllegalArgumentException if the certificates are unusable, or if the settings do not allow enforcing TLS
      */
     public static ReplicationTls of(BrokerSettings settings, ReplicationTlsMode mode) {
         boolean enforcing = mode == ReplicationTlsMode.ENFORCING;
@@ -32,7 +32,7 @@ public final class ReplicationTlsSetup {
                     + " forwarded sends carry messages to the other brokers' client ports");
         }
         if (mode == ReplicationTlsMode.OFF || (!dialsWithTls && TlsSystemConfig.tlsMode == TlsMode.DISABLED)) {
-            return ReplicationTls.off("");
+            return ReplicationTls.off();
         }
         try {
             Optional<ReplicaCertificates.Files> files = files();
@@ -46,12 +46,13 @@ public final class ReplicationTlsSetup {
                                 () -> ReplicaCertificates.load(files.get(), group)));
             }
         } catch (IOException | CertificateException | IllegalArgumentException e) {
-            if (enforcing) {
-                throw new IllegalArgumentException("replicationTls is enforcing, but " + e.getMessage(), e);
-            }
-            return ReplicationTls.off(String.valueOf(e.getMessage()));
+            // Without them the other replicas would take this broker for one that needs plaintext.
+            throw new IllegalArgumentException(
+                    "replicationTls is " + mode.text() + ", but " + e.getMessage()
+                            + "; correct the files, or set replicationTls=off to replicate in plaintext",
+                    e);
         }
-        return ReplicationTls.off("");
+        return ReplicationTls.off();
     }
 
     private static Optional<ReplicaCertificates.Files> files() throws IOException, CertificateException {

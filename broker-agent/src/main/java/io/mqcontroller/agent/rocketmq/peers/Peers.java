@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.peers;
 
 import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.runtime.Clock;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -95,6 +96,9 @@ public final class Peers {
     private CompletableFuture<RemotingCommand> send(
             String address, RemotingCommand request, long timeoutMs, PeerLink link) {
         CompletableFuture<RemotingCommand> result = new CompletableFuture<>();
+        if (AgentRequest.isReserved(request.getCode())) {
+            PeerToken.addTo(request);
+        }
         long sentMs = nowMs.getAsLong();
         Future<?> deadline = JobKind.CALL_DEADLINE.executeAfter(timeoutMs, () -> {
             result.completeExceptionally(new UnreachableException(address, "no response within " + timeoutMs + " ms"));

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.replication;
 import io.mqcontroller.agent.core.health.ReplicationEncryption.ToMaster;
 import io.mqcontroller.agent.core.health.Work;
 import io.mqcontroller.agent.jobs.FirstRetries;
+import io.mqcontroller.agent.rocketmq.authentication.ReplicaAuthenticator;
 import io.mqcontroller.agent.rocketmq.authentication.SlaveAuthentication;
 import io.mqcontroller.agent.rocketmq.compat.DispatcherLoop;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
@@ -15,7 +16,6 @@ import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.replication.SyncedConfirmations.Confirmation;
 import io.mqcontroller.agent.rocketmq.tables.TopicGuard;
 import io.mqcontroller.agent.runtime.Clock;
-import io.mqcontroller.proto.config.ReplicationTlsMode;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
@@ -66,10 +66,11 @@ class AgentHaClient extends WakeableHaClient {
     private volatile BooleanSupplier dispensable = () -> false;
     private final TopicGuard topics;
     private final SlaveAuthentication authentication;
-    private final Supplier<ReplicationTls> tls;
+    private final Supplier<ReplicaAuthenticator> rules;
     /** Empty unless the present connection is encrypted. */
     private volatile Optional<Link> encrypted = Optional.empty();
 
+    private volatile Assigned assigned = new Assigned(0, "", "");
     private volatile HaHandshake handshake;
     /** Empty before the handshake of a connection is over. */
     private Optional<CopyCheck> copied = Optional.empty();
@@ -85,6 +86,8 @@ class AgentHaClient extends WakeableHaClient {
     private long endAtHandshake;
     private volatile FirstRetries retries = new FirstRetries();
 
+    private record Assigned(long id, String address, String haAddress) {}
+
     AgentHaClient(
             AutoSwitchHAService service,
             DefaultMessageStore store,
@@ -94,7 +97,7 @@ class AgentHaClient extends WakeableHaClient {
             BooleanSupplier inSyncStateSet,
             TopicGuard topics,
             SlaveAuthentication authentication,
-            Supplier<ReplicationTls> tls)
+            Supplier<ReplicaAuthenticator> rules)
             throws IOException {
         super(service, store, epochs, brokerId);
         this.store = store;
@@ -103,7 +106,7 @@ class AgentHaClient extends WakeableHaClient {
         this.inSyncStateSet = inSyncStateSet;
         this.topics = topics;
         this.authentication = authentication;
-        this.tls = tls;
+        this.rules = rules;
         reserve = new StoreReserve(store);
     }
 
@@ -128,7 +131,8 @@ class AgentHaClient extends WakeableHaClient {
 
     /** Connects only when the log agrees with the master's. */
     private boolean connectOnce() throws IOException {
-        String master = getMasterAddress();
+        Assigned now = assigned;
+        String master = now.address().isEmpty() ? getMasterAddress() : now.address();
         boolean known = master != null && !master.isEmpty() && getHaMasterAddress() != null;
         return known
                 && !store.isShutdown()
@@ -136,27 +140,36 @@ class AgentHaClient extends WakeableHaClient {
                 && interruptibly(() -> preparation.awaitPlan(master))
                 && (inSyncStateSet.getAsBoolean() || !preparation.postponesTruncation(this::replicates))
                 && (preparation.prepare(master) || preparation.mustGoByEpochs(this::replicates))
-                && connectLink(tls.get(), getHaMasterAddress());
+                && connectLink(now.id(), getHaMasterAddress());
     }
 
-    private boolean connectLink(ReplicationTls rules, String address) throws IOException {
-        // Where only the master's replication port responds, its mode is not known.
-        ReplicationTlsMode ofMaster = preparation
-                .masterTls()
-                .orElse(rules.mode() == ReplicationTlsMode.ENFORCING ? rules.mode() : ReplicationTlsMode.OFF);
-        boolean required = rules.isRequiredWith(ofMaster);
+    /**
+     * Sets the master as the controllers have named it; an empty address is not known. Name servers and clients can replace
+     * RocketMQ's copies of the addresses, and another log would make this slave truncate its own.
+     */
+    void assign(long id, String address, String haAddress) {
+        assigned = new Assigned(id, address, haAddress);
+    }
+
+    private boolean isConnectedAsAssigned() throws IOException {
+        String haAddress = assigned.haAddress();
+        return haAddress.isEmpty()
+                || NetworkUtil.string2SocketAddress(haAddress)
+                        .equals(StoreInternals.socketOf(this).getRemoteAddress());
+    }
+
+    private boolean connectLink(long masterId, String address) throws IOException {
+        ReplicationTls tls = rules.get().tls();
         encrypted = Optional.empty();
         try {
-            boolean encrypts = rules.appliesTo(ofMaster) && (required || !rules.hasFailedWith(address));
-            if (super.connectMaster() && (!encrypts || interruptibly(() -> encrypt(rules, address)))) {
+            boolean encrypts = tls.appliesTo(rules.get().tlsOfMaster(masterId, preparation.masterTls()));
+            if (super.connectMaster()
+                    && isConnectedAsAssigned()
+                    && (!encrypts || interruptibly(() -> encrypt(tls, address)))) {
                 return true;
             }
         } catch (SSLException e) {
-            if (required) {
-                authentication.onTlsFailure(e);
-            } else {
-                LOG.warn("agent: replicating in plaintext, because TLS with {} fails: {}", address, e.getMessage());
-            }
+            authentication.onTlsFailure(e);
         } catch (IOException e) {
             LOG.debug("agent: the TLS handshake with " + address + " did not finish", e);
         }
@@ -164,10 +177,10 @@ class AgentHaClient extends WakeableHaClient {
         return false;
     }
 
-    private boolean encrypt(ReplicationTls rules, String address) throws IOException {
+    private boolean encrypt(ReplicationTls tls, String address) throws IOException {
         Link link = new Link(StoreInternals.socketOf(this), TLS_TIMEOUT_MS);
         encrypted = Optional.of(link);
-        rules.connect(link, address);
+        tls.connect(link, address);
         link.prepareForReplication();
         return true;
     }

@@ -378,7 +378,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
                         inSyncStateSet,
                         topics,
                         authentication,
-                        () -> authenticator.tls());
+                        () -> authenticator);
                 client.paceBy(() -> masterEnd.getAsLong(), () -> members.getAsInt() >= minimum());
                 StoreInternals.replaceClient(this, client);
             } catch (IOException e) {

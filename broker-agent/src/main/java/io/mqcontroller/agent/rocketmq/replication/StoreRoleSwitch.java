@@ -169,8 +169,9 @@ public final class StoreRoleSwitch {
 
     /** Sets the address from which a slave replicates; an empty one is not known yet. */
     public synchronized void followHaAddress(String masterHaAddress) {
+        haAddress = masterHaAddress.isEmpty() ? haAddress : masterHaAddress;
+        assignMaster();
         if (!masterHaAddress.isEmpty()) {
-            haAddress = masterHaAddress;
             replication.updateHaMasterAddress(masterHaAddress);
             connectNow();
         }
@@ -200,6 +201,17 @@ public final class StoreRoleSwitch {
         following = null;
         leading = null;
         haAddress = "";
+        assignMaster();
+    }
+
+    private void assignMaster() {
+        if (replication.getHAClient() instanceof AgentHaClient client) {
+            if (following == null) {
+                client.assign(0, "", "");
+            } else {
+                client.assign(following.masterId(), following.masterAddress(), haAddress);
+            }
+        }
     }
 
     /** Checks only what was written as master: a slave's log grows in batches that end anywhere. */

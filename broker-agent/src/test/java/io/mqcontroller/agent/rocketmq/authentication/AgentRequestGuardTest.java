@@ -6,17 +6,24 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.ReplicaView;
+import io.mqcontroller.agent.rocketmq.peers.FakePeers;
+import io.mqcontroller.agent.rocketmq.peers.PeerToken;
+import io.mqcontroller.agent.rocketmq.peers.Peers;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.runtime.ControllerAccess.User;
+import io.mqcontroller.proto.config.PeerProfile;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.util.AttributeKey;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.rocketmq.common.AbortProcessException;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -34,10 +41,12 @@ class AgentRequestGuardTest {
     private static final String BODY = "enableElectUncleanMaster=true\n";
     private static final String REPLICA = "192.0.2.2";
     private static final String ELSEWHERE = "192.0.2.9";
+    private static final String TRUSTED = "192.0.2.10";
     private static final int CODE = AgentRequest.LOG_RANGE.code();
 
+    private List<ReplicaView> view = List.of(new ReplicaView(2, REPLICA + ":10911", "", true, true));
     private final KnownReplicas replicas =
-            new KnownReplicas(() -> List.of(new ReplicaView(2, REPLICA + ":10911", "", true, true)));
+            new KnownReplicas(() -> view, host -> host.getHostAddress().equals(TRUSTED));
     private final List<String> stages = new ArrayList<>();
     private List<User> users = List.of(INNER);
     private boolean checksClients = true;
@@ -121,17 +130,81 @@ class AgentRequestGuardTest {
         claimsToBeReplica.attr(AttributeKey.valueOf("proxy_protocol_port")).set("4711");
         assertRejected(claimsToBeReplica, unsigned(CODE));
         assertRejected(from(REPLICA), signed(CODE, "app", SIGNATURE));
+        assertRejected(from(TRUSTED), unsigned(CODE));
 
         execute(from(REPLICA), unsigned(CODE));
         assertEquals(List.of("agent"), stages);
     }
 
-    /** Brokers get their credentials one by one. */
-    @Test
-    void aBrokerThatChecksNoClientChecksNoAgent() throws Exception {
+    /** An agent takes NO_PERMISSION for the response of an unmodified broker. */
+    private String failure(EmbeddedChannel channel, RemotingCommand request) {
+        AbortProcessException rejection = assertThrows(AbortProcessException.class, () -> execute(channel, request));
+        assertEquals(ResponseCode.SYSTEM_ERROR, rejection.getResponseCode());
+        return rejection.getErrorMessage();
+    }
+
+    @ParameterizedTest
+    @MethodSource("codes")
+    void withDefaultSettingsOnlyAReplicaOrATrustedHostIsServed(int code) throws Exception {
+        users = List.of();
         checksClients = false;
-        execute(from(ELSEWHERE), unsigned(CODE));
+        EmbeddedChannel stranger = from(ELSEWHERE);
+        stranger.attr(AttributeKey.valueOf("proxy_protocol_addr")).set(REPLICA);
+        stranger.attr(AttributeKey.valueOf("proxy_protocol_port")).set("4711");
+        String message = failure(stranger, unsigned(code));
+        assertTrue(message.startsWith(ELSEWHERE) && message.contains("trustedHosts"), message);
+        assertEquals(List.of(), stages);
+
+        execute(from(REPLICA), unsigned(code));
+        execute(from(TRUSTED), unsigned(code));
+        execute(stranger, unsigned(RequestCode.SEND_MESSAGE));
+        assertEquals(List.of("agent", "agent", "client"), stages);
+    }
+
+    @Test
+    void withoutAnAclBrokersGetTheirCredentialsOneByOne() throws Exception {
+        checksClients = false;
+        failure(from(ELSEWHERE), unsigned(CODE));
+        execute(from(REPLICA), unsigned(CODE));
+        execute(from(ELSEWHERE), signed(CODE, INNER.name(), SIGNATURE));
+        assertEquals(List.of("agent", "agent"), stages);
+    }
+
+    @Test
+    void aRemovedReplicaLosesItsOpenConnection() throws Exception {
+        checksClients = false;
+        EmbeddedChannel connection = from(REPLICA);
+        execute(connection, unsigned(CODE));
+        view = List.of(new ReplicaView(3, "192.0.2.3:10911", "", true, true));
+        failure(connection, unsigned(CODE));
+    }
+
+    @Test
+    void aBrokerThatHasNotRegisteredOnlyTellsThatItIsNoMaster() throws Exception {
+        checksClients = false;
+        view = List.of();
+        assertTrue(failure(from(REPLICA), unsigned(CODE)).contains("has not registered"));
+        execute(from(REPLICA), unsigned(AgentRequest.LOG_STATE.code()));
         assertEquals(List.of("agent"), stages);
+    }
+
+    @Test
+    void anAgentBehindNatIsKnownByTheTokenWhoseDigestItHasReported() throws Exception {
+        checksClients = false;
+        PeerProfile profile = new PeerProfile(Optional.empty(), PeerToken.OWN_DIGEST);
+        view = List.of(new ReplicaView(2, REPLICA + ":10911", "", true, true, "", List.of(), profile));
+        RemotingCommand withDigest = unsigned(CODE);
+        withDigest.addExtField("peerToken", PeerToken.OWN_DIGEST);
+        failure(from(ELSEWHERE), withDigest);
+
+        RemotingCommand request = unsigned(CODE);
+        Peers.await(FakePeers.of(sent -> {
+                    execute(from(ELSEWHERE), sent);
+                    return RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
+                })
+                .call("master", request, 60_000));
+        assertEquals(Map.of(), request.getExtFields(), "no log shows the token");
+        assertTrue(replicas.isFrom(2, InetAddress.ofLiteral(ELSEWHERE), InetAddress.ofLiteral("192.0.2.1")));
     }
 
     @Test

@@ -8,6 +8,8 @@ import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.runtime.ControllerAccess.User;
 import io.mqcontroller.proto.config.ReplicationTlsMode;
 import io.netty.channel.ChannelHandlerContext;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.apache.rocketmq.remoting.exception.RemotingConnectException;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
@@ -44,6 +46,20 @@ class CredentialsQuestionTest {
                     Answer.CANNOT_AUTHENTICATE,
                     ask((ctx, request) -> RemotingCommand.createResponseCommand(code, null)));
         }
+    }
+
+    @Test
+    void anUnmodifiedBrokerOfTheGroupNamesItsSecondAddress() throws InterruptedException {
+        assertEquals(List.of(InetAddress.ofLiteral("192.0.2.7")), replicationHostsOf("a"));
+        assertEquals(List.of(), replicationHostsOf("b"));
+    }
+
+    private static List<InetAddress> replicationHostsOf(String brokerName) throws InterruptedException {
+        RemotingCommand response = RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
+        response.setBody(("brokerClusterName=c\npath=C:\\users\nbrokerIP2=192.0.2.7\nbrokerName=" + brokerName)
+                .getBytes(StandardCharsets.UTF_8));
+        return ReplicaQuestions.through(FakePeers.of(request -> response), GROUP)
+                .replicationHosts("replica");
     }
 
     @Test

@@ -4,7 +4,6 @@ import static io.mqcontroller.proto.config.ReplicationTlsMode.ENFORCING;
 import static io.mqcontroller.proto.config.ReplicationTlsMode.OFF;
 import static io.mqcontroller.proto.config.ReplicationTlsMode.PERMISSIVE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.rocketmq.link.Link;
@@ -85,19 +84,18 @@ class EncryptedProbeTest {
 
         assertContains("rejects plaintext", probe(permissive, enforcing, OFF));
         assertContains("does not encrypt", probe(enforcing, permissive, OFF));
-        assertContains("is off in this broker", probe(ReplicationTls.off(""), enforcing, ENFORCING));
+        assertContains("is off in this broker", probe(ReplicationTls.off(), enforcing, ENFORCING));
     }
 
     @Test
-    void permissiveReplicasEncryptIfTheyCanAndOtherwiseReportTheCause() throws Exception {
+    void permissiveReplicasUsePlaintextOnlyWithOneThatIsOff() throws Exception {
         ReplicationTls own = tls(PERMISSIVE, OWN, 30, ca);
         assertEquals("TLS", probe(own, tls(PERMISSIVE, OWN, 30, ca), PERMISSIVE));
-        assertEquals("plaintext", probe(own, ReplicationTls.off(""), OFF));
+        assertEquals("plaintext", probe(own, ReplicationTls.off(), OFF));
         assertEquals("", own.problem());
 
-        assertEquals("plaintext", probe(own, tls(PERMISSIVE, OWN, 0, ca), PERMISSIVE));
+        assertContains("has expired", probe(own, tls(PERMISSIVE, OWN, 0, ca), PERMISSIVE));
         assertContains("has expired", own.problem());
-        assertFalse(own.hasFailedWith("another:1"));
     }
 
     private static void assertContains(String expected, String text) {

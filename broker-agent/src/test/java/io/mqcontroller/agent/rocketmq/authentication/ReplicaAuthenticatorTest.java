@@ -9,6 +9,8 @@ import io.mqcontroller.agent.rocketmq.authentication.CredentialsQuestion.Answer;
 import io.mqcontroller.agent.rocketmq.link.ReplicationTls;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.runtime.ControllerAccess.User;
+import io.mqcontroller.proto.config.PeerProfile;
+import io.mqcontroller.proto.config.ReplicationTlsMode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -32,6 +34,7 @@ class ReplicaAuthenticatorTest {
     private static final User OLD = new User("inner", "old");
     private static final User NEW = new User("inner", "new");
     private static final String HERE = "127.0.0.1:10911";
+    private static final String ELSEWHERE = "203.0.113.2:10911";
     private static final String ADMITTED = "accepted";
     private static final int TIMEOUT_MS = 30_000;
 
@@ -43,9 +46,11 @@ class ReplicaAuthenticatorTest {
         accepted.add(handshake);
         channel.close();
     });
-    private final KnownReplicas replicas = new KnownReplicas(this::view);
+    private final KnownReplicas replicas = new KnownReplicas(this::view, host -> this.trustsHost);
     private volatile List<ReplicaView> view = List.of(new ReplicaView(2, HERE, "", true, true));
     private volatile Answer answer = Answer.AUTHENTICATES;
+    private volatile boolean trustsHost;
+    private volatile List<InetAddress> replicationHosts = List.of();
     private ServerSocketChannel port;
     private ReplicaAuthenticator authenticator;
     private byte[] lastProof;
@@ -74,11 +79,19 @@ class ReplicaAuthenticatorTest {
         authenticator = new ReplicaAuthenticator(
                 new BrokerCredentials(List.of(users)),
                 GROUP,
-                ReplicationTls.off(""),
+                ReplicationTls.off(),
                 replicas,
-                address -> {
-                    questions.incrementAndGet();
-                    return answer;
+                new ReplicaQuestions() {
+                    @Override
+                    public Answer authenticates(String address) {
+                        questions.incrementAndGet();
+                        return answer;
+                    }
+
+                    @Override
+                    public List<InetAddress> replicationHosts(String address) {
+                        return replicationHosts;
+                    }
                 },
                 registrationMs);
     }
@@ -128,7 +141,7 @@ class ReplicaAuthenticatorTest {
 
     @Test
     void aSlaveWithTheCredentialsIsAdmittedFromAnywhereAndWithoutAQuestion() throws IOException {
-        view = List.of(new ReplicaView(2, "192.0.2.2:10911", "", true, true));
+        view = List.of(new ReplicaView(2, "203.0.113.2:10911", "", true, true));
         assertEquals(ADMITTED, verdict(2, OLD));
         assertEquals(0, questions.get());
     }
@@ -189,12 +202,84 @@ class ReplicaAuthenticatorTest {
     @Test
     void anUnmodifiedBrokerIsAdmittedFromItsOwnMachine() throws IOException {
         view = List.of(
-                new ReplicaView(2, HERE, "", true, false), new ReplicaView(3, "192.0.2.3:10911", "", true, false));
+                new ReplicaView(2, HERE, "", true, false), new ReplicaView(3, "203.0.113.3:10911", "", true, false));
         assertEquals(ADMITTED, verdict(2));
         assertRejected(Rejection.FOREIGN_ADDRESS, verdict(3));
         replicas.onSignedRequest(InetAddress.getLoopbackAddress());
         assertEquals(ADMITTED, verdict(3));
         assertEquals(0, questions.get());
+    }
+
+    @Test
+    void withoutCredentialsOnlyAKnownReplicaIsAdmittedAndOnlyFromItsOwnMachine() throws IOException {
+        master(0);
+        view = List.of(new ReplicaView(2, HERE, "", true, true), new ReplicaView(3, ELSEWHERE, "", true, true));
+        assertEquals(ADMITTED, verdict(2));
+        assertEquals(ADMITTED, verdict(2, NEW), "brokers get their credentials one by one");
+        assertRejected(Rejection.FOREIGN_ADDRESS, verdict(3));
+        assertRejected(Rejection.FOREIGN_ADDRESS, verdict(3, NEW));
+        assertRejected(Rejection.UNKNOWN_REPLICA, verdict(4));
+        assertEquals(0, questions.get(), "a question would prolong a failover");
+        assertTrue(authenticator.isRemoved(4));
+    }
+
+    /** The master keeps its last view while the controllers are down, whatever that says about the slave's liveness. */
+    @Test
+    void aReplicaIsAdmittedFromTheHostAtWhichTheControllersHaveSeenIt() throws IOException {
+        master(0);
+        view = List.of(
+                new ReplicaView(2, ELSEWHERE, "", false, false, "", List.of("127.0.0.1"), PeerProfile.PLAIN),
+                new ReplicaView(3, "203.0.113.3:10911", "", true, false));
+        assertEquals(ADMITTED, verdict(2));
+        assertRejected(Rejection.FOREIGN_ADDRESS, verdict(3));
+    }
+
+    @Test
+    void aReplicationAddressCountsUnderALeaderThatHasNotHeardItYet() throws IOException {
+        master(0);
+        view = List.of(new ReplicaView(2, ELSEWHERE, "127.0.0.1:10912", true, true));
+        assertEquals(ADMITTED, verdict(2));
+        view = List.of(new ReplicaView(2, ELSEWHERE, "", true, true));
+        assertEquals(ADMITTED, verdict(2));
+        view = List.of(new ReplicaView(2, "203.0.113.3:10911", "", true, true));
+        assertRejected(Rejection.FOREIGN_ADDRESS, verdict(2));
+    }
+
+    @Test
+    void anUnmodifiedBrokerIsAdmittedFromTheSecondAddressThatItNames() throws IOException {
+        master(0);
+        view = List.of(new ReplicaView(2, ELSEWHERE, "", true, false));
+        replicationHosts = List.of(InetAddress.ofLiteral("203.0.113.7"));
+        assertRejected(Rejection.FOREIGN_ADDRESS, verdict(2));
+        replicationHosts = List.of(InetAddress.getLoopbackAddress());
+        assertEquals(ADMITTED, verdict(2));
+    }
+
+    @Test
+    void aTrustedHostCountsOnlyForAKnownReplicaAndOnlyWithoutCredentials() throws IOException {
+        view = List.of(new ReplicaView(2, ELSEWHERE, "", true, false));
+        trustsHost = true;
+        assertRejected(Rejection.FOREIGN_ADDRESS, verdict(2));
+        master(0);
+        assertEquals(ADMITTED, verdict(2));
+        assertRejected(Rejection.UNKNOWN_REPLICA, verdict(3));
+    }
+
+    @Test
+    void aMastersModeIsWhatItReportedLastUnlessItAnnouncesTls() {
+        Optional<ReplicationTlsMode> claimsOff = Optional.of(ReplicationTlsMode.OFF);
+        report(PeerProfile.UNKNOWN);
+        assertEquals(ReplicationTlsMode.PERMISSIVE, authenticator.tlsOfMaster(2, claimsOff));
+        report(PeerProfile.PLAIN);
+        assertEquals(ReplicationTlsMode.OFF, authenticator.tlsOfMaster(2, claimsOff));
+        report(PeerProfile.UNKNOWN);
+        assertEquals(ReplicationTlsMode.OFF, authenticator.tlsOfMaster(2, Optional.empty()), "under a new leader");
+        assertEquals(
+                ReplicationTlsMode.ENFORCING, authenticator.tlsOfMaster(2, Optional.of(ReplicationTlsMode.ENFORCING)));
+    }
+
+    private void report(PeerProfile profile) {
+        view = List.of(new ReplicaView(2, HERE, "", true, true, "", List.of(), profile));
     }
 
     @Test

@@ -36,7 +36,7 @@ class ReplicationProbeTest {
             String address = Addresses.of(port.getInetAddress().getHostAddress(), port.getLocalPort());
             CompletableFuture<String> outcome = CompletableFuture.supplyAsync(() -> {
                 try {
-                    new ReplicationProbe(from, GROUP, ReplicationTls.off(""))
+                    new ReplicationProbe(from, GROUP, ReplicationTls.off())
                             .send(address, process, ReplicationTlsMode.OFF, 60_000);
                     return "accepted";
                 } catch (IOException e) {
@@ -47,7 +47,7 @@ class ReplicationProbeTest {
                 ReplicaAuthenticator authenticator = new ReplicaAuthenticator(
                         to,
                         GROUP,
-                        ReplicationTls.off(""),
+                        ReplicationTls.off(),
                         new KnownReplicas(List::of),
                         any -> CredentialsQuestion.Answer.NONE);
                 assertEquals(Optional.empty(), authenticator.accept(socket), "a probe never replicates");

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.rocketmq.authentication.ReplicaAuthenticator;
 import io.mqcontroller.agent.rocketmq.compat.StoreWithoutFiles;
-import io.mqcontroller.agent.rocketmq.link.ReplicationTls;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.util.concurrent.CountDownLatch;
@@ -76,7 +75,7 @@ class AgentHaClientTest {
                     () -> true,
                     null,
                     ReplicaAuthenticator.open().asSlave(),
-                    () -> ReplicationTls.off(""));
+                    ReplicaAuthenticator::open);
             this.attempts = attempts;
         }
 

@@ -4,6 +4,7 @@ import static io.mqcontroller.agent.rocketmq.replication.StoreReplica.within;
 import static io.mqcontroller.proto.config.ReplicationTlsMode.ENFORCING;
 import static io.mqcontroller.proto.config.ReplicationTlsMode.OFF;
 import static io.mqcontroller.proto.config.ReplicationTlsMode.PERMISSIVE;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -17,20 +18,23 @@ import io.mqcontroller.agent.rocketmq.authentication.ReplicaAuthenticator;
 import io.mqcontroller.agent.rocketmq.link.ReplicaCertificates;
 import io.mqcontroller.agent.rocketmq.link.ReplicationTls;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
+import io.mqcontroller.proto.config.PeerProfile;
 import io.mqcontroller.proto.config.ReplicationTlsMode;
 import io.netty.handler.ssl.ReferenceCountedOpenSslContext;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.SelfSignedCertificate;
 import java.lang.reflect.Field;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.LongStream;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.apache.rocketmq.store.ha.HAConnection;
 import org.apache.rocketmq.store.ha.HAConnectionState;
@@ -45,9 +49,9 @@ import org.junit.jupiter.api.Test;
 @SuppressWarnings("deprecation") // The Netty of RocketMQ 5.3.0 has no other way to make a certificate.
 class EncryptedReplicationTest extends StoreScenario {
     private static final GroupIdentity GROUP = new GroupIdentity("c", "a");
-    private static final List<ReplicaView> KNOWN = LongStream.of(1, 2, 3)
-            .mapToObj(id -> new ReplicaView(id, "127.0.0.1:1", "", true, true))
-            .toList();
+
+    /** What each replica has reported to the controllers. */
+    private final Map<Long, ReplicaView> known = new ConcurrentHashMap<>();
 
     private final List<SelfSignedCertificate> made = new ArrayList<>();
     private final List<ReplicaCertificates> loaded = new ArrayList<>();
@@ -131,14 +135,55 @@ class EncryptedReplicationTest extends StoreScenario {
     }
 
     @Test
-    void permissiveReplicasFallBackToPlaintext() throws Exception {
+    void permissiveReplicasUsePlaintextOnlyWithOneThatIsOff() throws Exception {
         StoreReplica master = replica(1, PERMISSIVE, newCertificate());
         StoreReplica ofOtherCa = replica(2, PERMISSIVE, newCertificate());
         StoreReplica off = replica(3, OFF, newCertificate());
         master.lead(1, Set.of(1L));
+        master.write("message", 10);
 
-        assertFollow(master, 1, ToMaster.PLAINTEXT, ofOtherCa, off);
+        assertRejected(ofOtherCa, master, "trusted CA");
         assertTrue(ofOtherCa.replication().encryption().problem().contains("trusted CA"));
+        assertFollow(master, 1, ToMaster.PLAINTEXT, off);
+    }
+
+    /** A slave that is off sends what an attacker on the path would send in the name of one that encrypts. */
+    @Test
+    void aMasterServesNoPlaintextToASlaveThatHasReportedCertificates() throws Exception {
+        StoreReplica master = replica(1, PERMISSIVE, newCertificate());
+        StoreReplica slave = replica(2, OFF, newCertificate());
+        report(2, PERMISSIVE);
+        master.lead(1, Set.of(1L));
+        master.write("message", 10);
+        assertRejected(slave, master, "both brokers have certificates");
+
+        report(2, OFF);
+        slave.awaitAllOf(master);
+    }
+
+    @Test
+    void aSlaveBelievesTheControllersOverAMasterThatClaimsToBeOff() throws Exception {
+        StoreReplica slave = replica(2, PERMISSIVE, newCertificate());
+        StoreReplica master = replica(1, OFF, newCertificate());
+        report(1, PERMISSIVE);
+        master.lead(1, Set.of(1L));
+        try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port.setSoTimeout(60_000);
+            slave.follow(master, 1, port.getLocalPort());
+            for (int attempt = 0; attempt < 2; attempt++) {
+                try (Socket connection = port.accept()) {
+                    assertEquals(0x16, connection.getInputStream().read(), "the first byte of a TLS handshake");
+                    connection.getOutputStream().write("this is no TLS record".getBytes(US_ASCII));
+                }
+            }
+        }
+    }
+
+    private void report(long id, ReplicationTlsMode mode) {
+        known.put(
+                id,
+                new ReplicaView(
+                        id, "127.0.0.1:1", "", true, true, "", List.of(), new PeerProfile(Optional.of(mode), "")));
     }
 
     @Test
@@ -208,13 +253,14 @@ class EncryptedReplicationTest extends StoreScenario {
                 ? new ReplicaCertificates(files, GROUP, SslProvider.JDK)
                 : ReplicaCertificates.load(files, GROUP);
         loaded.add(certificates);
+        report(id, mode);
         StoreReplica replica = new StoreReplica(folder.resolve(Long.toString(id)), id, replicas).open();
         replica.replication()
                 .authenticateBy(new ReplicaAuthenticator(
                         BrokerCredentials.parse("{\"accessKey\":\"inner\",\"secretKey\":\"right\"}"),
                         GROUP,
                         new ReplicationTls(mode, () -> certificates),
-                        new KnownReplicas(() -> KNOWN),
+                        new KnownReplicas(() -> List.copyOf(known.values())),
                         address -> Answer.AUTHENTICATES));
         return replica;
     }

@@ -13,6 +13,7 @@ import io.mqcontroller.agent.rocketmq.link.ReplicationTls;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -46,7 +47,7 @@ class ReplicationPortTest extends StoreScenario {
                 .authenticateBy(new ReplicaAuthenticator(
                         BrokerCredentials.parse(credentials),
                         new GroupIdentity("c", "a"),
-                        ReplicationTls.off(""),
+                        ReplicationTls.off(),
                         new KnownReplicas(() -> known),
                         address -> Answer.AUTHENTICATES));
     }
@@ -76,6 +77,7 @@ class ReplicationPortTest extends StoreScenario {
         first.replication().disconnectRemovedSlaves();
         within("the removed replica is gone").until(() -> connectedTo(first).equals(List.of(3L)));
 
+        known = List.of(view(1, true), view(2, true), view(3, false));
         older.lead(2, Set.of(3L));
         older.write("older", 10);
         second.follow(older, 2);
@@ -153,6 +155,47 @@ class ReplicationPortTest extends StoreScenario {
             within("the acknowledgement arrives")
                     .until(() -> master.replication().getPush2SlaveMaxOffset().get() == end);
             assertEquals(List.of(3L), connectedTo(master));
+        }
+    }
+
+    @Test
+    void withoutCredentialsAStrangerNeitherReadsNorAcknowledges() throws Exception {
+        known = List.of(view(1, true), new ReplicaView(2, "203.0.113.2:10911", "", true, true));
+        StoreReplica master = replica(1, "");
+        master.lead(1, Set.of(1L));
+        master.write("message", 10);
+        try (Socket asAnother = connect(master);
+                Socket unknown = connect(master)) {
+            handshake(asAnother, 2);
+            handshake(unknown, 9);
+            for (Socket stranger : List.of(asAnother, unknown)) {
+                acknowledge(stranger, master.ranges().end());
+                assertEquals(
+                        HAConnectionState.SHUTDOWN.ordinal(),
+                        ByteBuffer.wrap(stranger.getInputStream().readNBytes(20))
+                                .getInt());
+            }
+        }
+        assertEquals(List.of(), connectedTo(master));
+        assertEquals(0, master.replication().getPush2SlaveMaxOffset().get());
+    }
+
+    /** A client or a name server can make RocketMQ replace the addresses of its master. */
+    @Test
+    void aSlaveReplicatesOnlyFromTheAddressThatTheControllersHaveNamed() throws Exception {
+        StoreReplica master = replica(1, "");
+        StoreReplica slave = replica(2, "");
+        master.lead(1, Set.of(1L));
+        slave.follow(master, 1);
+        master.write("message", 10);
+        slave.awaitAllOf(master);
+        try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            other.setSoTimeout(60_000);
+            slave.replication().updateHaMasterAddress("127.0.0.1:" + other.getLocalPort());
+            master.replication().destroyConnections();
+            try (Socket connection = other.accept()) {
+                assertEquals(-1, connection.getInputStream().read());
+            }
         }
     }
 

@@ -1,0 +1,57 @@
+package io.mqcontroller.agent.rocketmq.authentication;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.mqcontroller.agent.rocketmq.authentication.CredentialsQuestion.Answer;
+import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
+import io.mqcontroller.agent.rocketmq.peers.Peers;
+import java.io.IOException;
+import java.io.StringReader;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Properties;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.jspecify.annotations.NullMarked;
+
+/** Asks a replica at its registered address, because a connection's own claims prove nothing. Each call waits for the response. */
+@NullMarked
+public interface ReplicaQuestions {
+    /** Puts the {@link CredentialsQuestion}. */
+    Answer authenticates(String address);
+
+    /** The addresses of an unmodified broker's {@code brokerIP2}, which it does not tell the controllers; empty without a response. */
+    default List<InetAddress> replicationHosts(String address) throws InterruptedException {
+        return List.of();
+    }
+
+    static ReplicaQuestions through(Peers peers, GroupIdentity group) {
+        return new ReplicaQuestions() {
+            @Override
+            public Answer authenticates(String address) {
+                return CredentialsQuestion.ask(peers, group, address);
+            }
+
+            @Override
+            public List<InetAddress> replicationHosts(String address) throws InterruptedException {
+                RemotingCommand request = RemotingCommand.createRequestCommand(RequestCode.GET_BROKER_CONFIG, null);
+                try {
+                    RemotingCommand response =
+                            Peers.await(peers.call(address, request, CredentialsQuestion.TIMEOUT_MS));
+                    String text = new String(Peers.bodyOf(address, response), UTF_8);
+                    Properties keys = new Properties();
+                    // RocketMQ escapes nothing, so a backslash in any value could make the text malformed.
+                    keys.load(new StringReader(text.replace("\\", "")));
+                    GroupIdentity theirs = new GroupIdentity(
+                            keys.getProperty("brokerClusterName", ""), keys.getProperty("brokerName", ""));
+                    String host = keys.getProperty("brokerIP2", "").strip();
+                    return theirs.equals(group) && !host.isEmpty()
+                            ? List.of(InetAddress.getAllByName(host))
+                            : List.of();
+                } catch (IOException noResponse) {
+                    return List.of();
+                }
+            }
+        };
+    }
+}

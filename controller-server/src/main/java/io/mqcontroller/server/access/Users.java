@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Holds the users that have a secret with this controller. Immutable.
@@ -66,6 +67,38 @@ public record Users(Map<String, User> byName, Set<String> revoked) {
         if (settings.users().isPresent()) {
             readFile(settings.users().get(), users, revoked);
         }
+        return withConfigured(settings, users, revoked);
+    }
+
+    /**
+     * What remains of these users while their file has an error. Such a file can take access away, but never grants it or lifts a
+     * revocation. An operator or reader stays only if its line is unchanged. A broker's user also stays if its line or the file is
+     * unreadable, because rejected heartbeats would stop its groups.
+     */
+    public Users remainingWith(AccessSettings settings) {
+        Optional<List<String>> lines = settings.users().flatMap(Users::linesIfReadable);
+        Map<String, Optional<User>> listed = new TreeMap<>();
+        Set<String> allRevoked = new TreeSet<>(revoked);
+        for (String line : lines.orElse(List.of())) {
+            String[] words = line.strip().split("\\s+");
+            if (words[0].equals(REVOKED)) {
+                Stream.of(words).skip(1).forEach(name -> revoke(name, allRevoked));
+            } else {
+                listed.put(words[0], userOf(words));
+            }
+        }
+        Map<String, User> remaining = new TreeMap<>();
+        byName.forEach((name, user) -> {
+            Optional<User> now = listed.getOrDefault(name, Optional.empty());
+            boolean unreadable = lines.isEmpty() || (listed.containsKey(name) && now.isEmpty());
+            if (unreadable ? !isPerson(user.role()) : now.equals(Optional.of(user))) {
+                remaining.put(name, user);
+            }
+        });
+        return withConfigured(settings, remaining, allRevoked);
+    }
+
+    private static Users withConfigured(AccessSettings settings, Map<String, User> users, Set<String> revoked) {
         settings.brokers().ifPresent(broker -> add(broker, UserRole.BROKER, users));
         settings.operator().ifPresent(operator -> add(operator, UserRole.OPERATOR, users));
         users.entrySet()
@@ -138,18 +171,37 @@ public record Users(Map<String, User> byName, Set<String> revoked) {
                     throw new IOException("authenticationUserFile: line " + number + " of " + file
                             + " must contain one name after " + REVOKED);
                 }
-                revoked.add(words[1]);
-                revoked.add(asInCertificate(words[1]));
+                revoke(words[1], revoked);
                 continue;
             } else if (line.isBlank() || line.startsWith("#")) {
                 continue;
             }
-            Optional<UserRole> role = words.length == 3 ? roleOf(words[1]) : Optional.empty();
-            if (role.isEmpty()) {
+            Optional<User> user = userOf(words);
+            if (user.isEmpty()) {
                 throw new IOException("authenticationUserFile: line " + number + " of " + file
                         + " must contain a name, a role (operator, reader or broker) and a secret");
             }
-            users.put(words[0], new User(role.get(), words[2]));
+            users.put(words[0], user.get());
+        }
+    }
+
+    private static Optional<User> userOf(String[] words) {
+        return words.length == 3 ? roleOf(words[1]).map(role -> new User(role, words[2])) : Optional.empty();
+    }
+
+    private static void revoke(String name, Set<String> revoked) {
+        revoked.add(name);
+        revoked.add(asInCertificate(name));
+    }
+
+    /** Bytes that are not UTF-8 spoil only their own line. */
+    private static Optional<List<String>> linesIfReadable(Path file) {
+        try {
+            return Optional.of(new String(ConfigFile.bytesOf(file), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList());
+        } catch (IOException | IllegalArgumentException unreadable) {
+            return Optional.empty();
         }
     }
 

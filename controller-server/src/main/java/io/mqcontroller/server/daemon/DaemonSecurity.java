@@ -170,19 +170,24 @@ final class DaemonSecurity {
     private void lookAtFiles() {
         tls.look();
         try {
-            Users read = Users.read(config.access());
-            if (!read.equals(users)) {
-                users = read;
-                access.use(read);
-                LOG.info("event=users_taken names=\"{}\"", read.byName().keySet());
-                warnOf(read);
-            }
+            take(Users.read(config.access()));
             problemWithUsers = Optional.empty();
         } catch (IOException e) {
+            String problem = e.getMessage() + "; until that is fixed, the file can only take access away";
             if (problemWithUsers.isEmpty()) {
-                LOG.warn("event=users_refused cause=\"{}\"", e.getMessage());
+                LOG.warn("event=users_refused cause=\"{}\"", problem);
             }
-            problemWithUsers = Optional.of(String.valueOf(e.getMessage()));
+            take(users.remainingWith(config.access()));
+            problemWithUsers = Optional.of(problem);
+        }
+    }
+
+    private void take(Users read) {
+        if (!read.equals(users)) {
+            users = read;
+            access.use(read);
+            LOG.info("event=users_taken names=\"{}\"", read.byName().keySet());
+            warnOf(read);
         }
     }
 

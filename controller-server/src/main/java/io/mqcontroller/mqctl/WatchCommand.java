@@ -82,6 +82,9 @@ final class WatchCommand extends SessionCommand {
         screen.add(session().rendered(events(controllers, screen.left()), size.columns()));
         // Everything is asked before the screen is cleared, so that it does not flicker.
         session().printRaw(CLEAR + screen.text());
+        if (!status.isReached() && status.rejected()) {
+            throw new CallException(ExitCode.UNAVAILABLE, status.whyUnreached(), true);
+        }
     }
 
     private static Report events(Controllers controllers, int rows) {

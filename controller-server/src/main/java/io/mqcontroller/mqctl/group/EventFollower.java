@@ -52,19 +52,26 @@ public final class EventFollower {
     }
 
     /** Prints these events, and until Ctrl-C all later ones. */
-    void follow(List<Event> first) {
+    void follow(List<Event> first) throws CallException {
         first.forEach(this::print);
         while (!session.isOutputGone() && session.pause(1_000)) {
             tell();
         }
     }
 
-    /** Prints what is new. Goes on when nobody answers for a while: who follows what happens wants to know of its end, too. */
-    public void tell() {
+    /**
+     * Prints what is new. Goes on when nobody answers for a while: who follows what happens wants to know of its end, too.
+     *
+     * @throws CallException if the controllers reject this client, as after the removal of its user
+     */
+    public void tell() throws CallException {
         try {
             news().stream().filter(event -> !isOld(event)).forEach(this::print);
             silent = false;
         } catch (CallException nobody) {
+            if (nobody.isRejection()) {
+                throw nobody;
+            }
             if (!silent) {
                 session.err().println("mqctl: " + nobody.getMessage());
             }

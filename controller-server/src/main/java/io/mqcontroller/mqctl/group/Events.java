@@ -54,6 +54,7 @@ public final class Events {
             throws CallException {
         Map<Endpoint, List<Event>> told = new HashMap<>();
         String refusal = "";
+        boolean rejected = false;
         for (Answer answer : controllers.askEach(
                 controllers.discover(),
                 endpoint -> ClientFrame.newBuilder()
@@ -62,7 +63,11 @@ public final class Events {
                 told.put(
                         answer.endpoint(),
                         answer.frame().getOperator().getEvents().getEventsList());
-            } else if (answer.isThere()) {
+            } else if (answer.isRejected()) {
+                rejected = true;
+                refusal = " (" + answer.endpoint() + ": "
+                        + (answer.isThere() ? answer.frame().getStatus().getMessage() : answer.failure()) + ")";
+            } else if (answer.isThere() && !rejected) {
                 refusal = " (" + answer.endpoint() + ": "
                         + answer.frame().getStatus().getMessage() + ")";
             }
@@ -71,7 +76,8 @@ public final class Events {
             throw new CallException(
                     ExitCode.UNAVAILABLE,
                     "no controller returned its events"
-                            + (refusal.isEmpty() ? "; check the controllers with \"mqctl status\"" : refusal));
+                            + (refusal.isEmpty() ? "; check the controllers with \"mqctl status\"" : refusal),
+                    rejected);
         }
         return told;
     }

@@ -145,8 +145,8 @@ export class Actions {
   /** To ask for a drain again changes nothing, and tells how far it is. */
   async #askHindrance(machine, say) {
     try {
-      const { told } = await post('/api/v1/drain', { machine: machine.host });
-      say(`${told.message}.`);
+      const { status, told } = await post('/api/v1/drain', { machine: machine.host });
+      if (status !== 401) say(`${told.message}.`);
     } catch {
       say(text('page.no-answer'));
     }
@@ -163,7 +163,7 @@ export class Actions {
     };
     ask({ ...spec, back }, async () => {
       const { ok, status, told } = await post(`/api/v1/${action}`, target);
-      if (status === 401) this.#session.ended();
+      if (status === 401) return ''; // the session asks for a sign-in, in place of this dialog
       if (ok) say(text('actions.done', { what: told.message }));
       return ok ? '' : told.message;
     });

@@ -6,40 +6,44 @@ const SILENT_MS = 8000;
 
 /**
  * Brings the model what the server says: the state once, then its changes. `onLink` is told whether they come, and since when they
- * don't. `onSignedOut` runs if the state needs a sign-in; the feed then stops, unless that call fails.
+ * don't. `session` is told when the stream breaks, and whether the state may be read. If not, the feed stops, unless that call fails.
  */
 export class Feed {
   #model;
   #onLink;
-  #onSignedOut;
+  #session;
   #source = null;
+  #attempts = 0;
   #again = 0;
   #heardAt = 0;
   #live = false;
 
-  constructor(model, onLink, onSignedOut) {
+  constructor(model, onLink, session) {
     this.#model = model;
     this.#onLink = onLink;
-    this.#onSignedOut = onSignedOut;
+    this.#session = session;
     setInterval(() => this.#watch(), 1000);
   }
 
   async start() {
+    const attempt = ++this.#attempts;
     this.#source?.close();
     this.#source = null;
     clearTimeout(this.#again);
     try {
-      const answer = await fetch('/api/v1/state', { signal: AbortSignal.timeout(TIMEOUT_MS) });
-      if (answer.status === 401) {
-        await this.#onSignedOut();
+      const answer = await fetch('/api/v1/state', { headers: { Accept: 'application/json' }, signal: AbortSignal.timeout(TIMEOUT_MS) });
+      if ([401, 403].includes(answer.status)) {
+        await this.#session.require(await answer.json().catch(() => ({})));
         return;
       }
       if (!answer.ok) throw new Error(`${answer.status}`);
       const state = await answer.json();
+      if (attempt !== this.#attempts) return; // a later call opens the stream
       this.#model.load(state);
       this.#listen(state.cursor);
+      this.#session.notRequired();
     } catch {
-      this.#retry();
+      if (attempt === this.#attempts) this.#retry();
     }
   }
 
@@ -52,6 +56,7 @@ export class Feed {
     source.onopen = () => this.#heard();
     source.onerror = () => {
       this.#lost();
+      this.#session.check();
       // The browser comes back by itself, from the last event on, unless the server has refused it.
       if (source.readyState === EventSource.CLOSED) this.#retry();
     };

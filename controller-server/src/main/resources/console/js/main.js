@@ -1,5 +1,6 @@
 import { Actions } from './actions.js';
 import { addressOf, followAddress, go, replaceAddress, viewAt } from './address.js';
+import { whenUnauthenticated } from './api.js';
 import { Charts } from './charts.js';
 import { Detail } from './detail.js';
 import { byId } from './dom.js';
@@ -20,7 +21,8 @@ const model = new Model();
 const session = new Session(model, () => {
   detail.show();
   machines.refresh();
-});
+}, () => feed.start());
+const feed = new Feed(model, showLink, session);
 const actions = new Actions(session, model);
 const toList = () => go(groups.address);
 const toGroup = (key) => go(addressOf('group', ...key.split('\n').reverse()));
@@ -127,5 +129,6 @@ followAddress(() => {
   search();
   showView();
 });
-new Feed(model, showLink, () => session.require()).start();
-session.start().catch(() => {});
+whenUnauthenticated((inAction) => session.rejected(inAction));
+feed.start();
+session.check();

@@ -335,6 +335,26 @@ export const TEXTS = {
     "en": "This cluster has no users who can sign in. Open the console with a client certificate that has the reader role.",
     "zh": "该集群没有可登录的用户。请使用具有 reader 角色的客户端证书打开控制台。"
   },
+  "session.ended": { "en": "Your session has ended.", "zh": "会话已结束。" },
+  "session.ended-in-action": {
+    "en": "Your session has ended, so the action was not performed. Sign in, and repeat it.",
+    "zh": "会话已结束，该操作未执行。请登录后重试。"
+  },
+  "session.sign-out-failed": {
+    "en": "The sign-out failed, because the controller did not confirm it. You may still be signed in. Try again.",
+    "zh": "退出登录失败：Controller 未确认。您可能仍处于登录状态，请重试。"
+  },
+  "session.sign-in-failed": { "en": "The controller did not respond. Try again.", "zh": "Controller 无响应，请重试。" },
+  "session.untrusted-title": { "en": "This host is not trusted", "zh": "该主机不受信任" },
+  "session.untrusted": {
+    "en": "The controller sees your browser at {address}, which is not a trusted host. To trust it, add that address to trustedHosts on a controller's machine:",
+    "zh": "Controller 看到的浏览器地址是 {address}，它不是受信任主机。如需信任该地址，请在 Controller 所在机器上把它加入 trustedHosts："
+  },
+  "session.untrusted-list": {
+    "en": "Replace LIST with the present entries, which mqctl config show trustedHosts prints.",
+    "zh": "请把 LIST 换成现有的条目，mqctl config show trustedHosts 会输出它们。"
+  },
+  "session.untrusted-then": { "en": "Then reload this page.", "zh": "然后刷新本页面。" },
   "session.why": { "en": "Sign in to perform actions in the console.", "zh": "登录后可在本页面执行操作。" },
 
   "actions.done": { "en": "Done: {what}.", "zh": "已完成：{what}。" },

@@ -121,11 +121,14 @@ public final class TrustedHosts {
 
     /** Says how a host becomes trusted. Does not reveal the list to it. */
     public String remedyFor(String host) {
-        String address = host.replaceAll("[\\[\\]]|%.*", "");
-        return listed.get().equals(HostList.EMPTY)
-                ? "to trust it, run on a controller's machine: mqctl config set trustedHosts " + address
-                : "to trust it, run on a controller's machine: mqctl config set trustedHosts LIST," + address
-                        + " (mqctl config show trustedHosts prints LIST)";
+        return "to trust it, run on a controller's machine: " + commandFor(host)
+                + (listed.get().equals(HostList.EMPTY) ? "" : " (mqctl config show trustedHosts prints LIST)");
+    }
+
+    /** The command that makes a host trusted. {@code LIST} stands for the present entries. */
+    public String commandFor(String host) {
+        return "mqctl config set trustedHosts " + (listed.get().equals(HostList.EMPTY) ? "" : "LIST,")
+                + host.replaceAll("[\\[\\]]|%.*", "");
     }
 
     /** Follows changes of the members and of the names' addresses. Called about once a second. */

@@ -2,6 +2,7 @@ package io.mqcontroller.server.console;
 
 import io.mqcontroller.server.access.AccessControl;
 import io.mqcontroller.server.http.HttpCall;
+import io.mqcontroller.server.http.HttpPage.Answer;
 import io.mqcontroller.server.http.HttpSite;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.function.LongSupplier;
 /** The web console for operators, at {@code /}. Actions need a login; reading needs one where it is demanded. */
 public final class Console implements AutoCloseable {
     private static final String SESSION = "/api/v1/session";
+    private static final String EVENTS = "/api/v1/events";
 
     private final ScheduledThreadPoolExecutor thread;
     private final HttpSite site;
@@ -40,9 +42,7 @@ public final class Console implements AutoCloseable {
         site = new HttpSite(
                 Map.of(),
                 byPath,
-                Map.of(
-                        "/api/v1/events",
-                        (request, outlet) -> calls.events(request, signIn.whileUserCounts(request, outlet))));
+                Map.of(EVENTS, (request, outlet) -> calls.events(request, signIn.untilSessionEnds(request, outlet))));
         feed.start();
     }
 
@@ -75,9 +75,24 @@ public final class Console implements AutoCloseable {
 
     /** Whether a request needs no login, or comes from somebody who has signed in. */
     public boolean admits(HttpCall.Request request) {
+        if (request.path().equals(EVENTS)) {
+            // An open stream is checked again and again, which must not keep an idle session alive.
+            return signIn.hasSession(request);
+        }
         return files.contains(request.path())
                 || request.path().equals(SESSION)
                 || signIn.whoIs(request).isPresent();
+    }
+
+    /** The rejection of an untrusted host, in the parts that the page needs to explain it in its own language. */
+    public static Answer untrustedHost(String message, String host, String command) {
+        return ConsoleCalls.json(403, json -> {
+            json.writeStartObject();
+            json.writeStringProperty("message", message);
+            json.writeStringProperty("untrustedHost", host);
+            json.writeStringProperty("command", command);
+            json.writeEndObject();
+        });
     }
 
     /** Ends the console's thread. Requests after this get no answer, so the server is closed first. */

@@ -67,7 +67,7 @@ final class SignIn {
     CompletionStage<Answer> session(Request request) {
         switch (request.method()) {
             case "GET":
-                return CompletableFuture.completedFuture(state(whoIs(request)));
+                return CompletableFuture.completedFuture(state(sessions.peek(token(request))));
             case "POST":
                 Optional<Answer> refusal = refusal(request);
                 return refusal.isPresent() ? CompletableFuture.completedFuture(refusal.get()) : begin(request);
@@ -161,6 +161,8 @@ final class SignIn {
 
     private Answer signedIn(Request request, Caller who, BooleanSupplier userCounts) {
         LOG.info("event=console_sign_in remote={} result=done", request.remote());
+        // The new cookie replaces the old one, so no sign-out could end the old session and the streams of other tabs.
+        sessions.end(token(request));
         return withCookie(
                 request, state(Optional.of(who)), sessions.begin(who, userCounts), SignInSessions.LONGEST_SECONDS);
     }
@@ -213,13 +215,20 @@ final class SignIn {
         return token.isEmpty() ? Optional.empty() : sessions.use(token);
     }
 
-    /** The outlet of an event stream, closed as soon as the user of the request's session is removed or changed. */
-    Outlet whileUserCounts(Request request, Outlet outlet) {
-        BooleanSupplier counts = sessions.userCounts(token(request));
+    /** Whether the request's session lasts. The check does not count as activity. */
+    boolean hasSession(Request request) {
+        return sessions.peek(token(request)).isPresent();
+    }
+
+    /** The outlet of an event stream, which ends with the request's session, also where reading needs none: the page learns of it so. */
+    Outlet untilSessionEnds(Request request, Outlet outlet) {
+        if (!hasSession(request)) {
+            return outlet;
+        }
         return new Outlet() {
             @Override
             public boolean send(byte[] bytes) {
-                if (counts.getAsBoolean()) {
+                if (hasSession(request)) {
                     return outlet.send(bytes);
                 }
                 outlet.close();

@@ -53,6 +53,16 @@ final class SignInSessions {
 
     /** Who has signed in with this token, if the session has not ended. Renews the session's idle time. */
     synchronized Optional<Caller> use(String token) {
+        Optional<Caller> who = peek(token);
+        long now = nanos.getAsLong();
+        sessions.computeIfPresent(
+                hash(token),
+                (key, session) -> new Session(session.who(), session.userCounts(), session.beganNanos(), now));
+        return who;
+    }
+
+    /** Like {@link #use}, but leaves the idle time running. */
+    synchronized Optional<Caller> peek(String token) {
         String key = hash(token);
         Session session = sessions.get(key);
         if (session == null) {
@@ -65,14 +75,7 @@ final class SignInSessions {
             sessions.remove(key);
             return Optional.empty();
         }
-        sessions.put(key, new Session(session.who(), session.userCounts(), session.beganNanos(), now));
         return Optional.of(session.who());
-    }
-
-    /** Tells whether the user of this session still counts, without renewing the session; always true if there is no such session. */
-    synchronized BooleanSupplier userCounts(String token) {
-        Session session = sessions.get(hash(token));
-        return session == null ? () -> true : session.userCounts();
     }
 
     synchronized void end(String token) {

@@ -77,18 +77,22 @@ final class HttpAccess implements HttpGuard {
                 || access.vouchesFor(request.caller(), Right.READ)) {
             return Optional.empty();
         }
-        return Optional.of(rejection(request.caller().host()));
+        return Optional.of(rejection(request));
     }
 
-    private Answer rejection(String host) {
+    private Answer rejection(Request request) {
+        String host = request.caller().host();
         String signIn = "sign in first, or present a certificate with the reader role";
         if (!access.enforcement().isProtected()) {
             return Answer.text(401, signIn + " (from " + host + ")\n");
         }
         String distrust = host + " is not a trusted host; " + access.trusted().remedyFor(host);
-        return access.hasPeople()
-                        || config.values().find(Settings.CONSOLE_PASSWORD).isPresent()
-                ? Answer.text(401, distrust + "; or " + signIn + "\n")
+        if (access.hasPeople()
+                || config.values().find(Settings.CONSOLE_PASSWORD).isPresent()) {
+            return Answer.text(401, distrust + "; or " + signIn + "\n");
+        }
+        return request.header("Accept").equals("application/json")
+                ? Console.untrustedHost(distrust, host, access.trusted().commandFor(host))
                 : Answer.text(403, distrust + "\n");
     }
 

@@ -11,8 +11,14 @@ import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
 
-/** Writes server-sent events to a connection, in chunks. What the client does not read waits in memory, up to a limit. */
+/**
+ * Writes server-sent events to a connection, in chunks, for as long as the client may read them. What the client does not read waits in
+ * memory, up to a limit.
+ */
 final class EventStreamWriter implements HttpStream.Outlet {
     static final String CONTENT_TYPE = "text/event-stream; charset=utf-8";
 
@@ -20,9 +26,13 @@ final class EventStreamWriter implements HttpStream.Outlet {
     private static final int MAX_WAITING_BYTES = 1 << 20;
 
     private final ChannelHandlerContext context;
+    private final BooleanSupplier permitted;
+    private List<byte[]> pending = new ArrayList<>();
 
-    EventStreamWriter(ChannelHandlerContext context) {
+    /** @param permitted is asked on the event loop before each batch of events; false closes the connection */
+    EventStreamWriter(ChannelHandlerContext context, BooleanSupplier permitted) {
         this.context = context;
+        this.permitted = permitted;
         context.channel().config().setWriteBufferWaterMark(new WriteBufferWaterMark(0, MAX_WAITING_BYTES));
     }
 
@@ -50,10 +60,35 @@ final class EventStreamWriter implements HttpStream.Outlet {
             return false;
         }
         // Always by a task of the event loop, so that no event overtakes the header.
-        context.executor()
-                .execute(() -> context.writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(bytes)))
-                        .addListener(ChannelFutureListener.CLOSE_ON_FAILURE));
+        if (addAsFirst(bytes)) {
+            context.executor().execute(this::writePending);
+        }
         return true;
+    }
+
+    private synchronized boolean addAsFirst(byte[] event) {
+        pending.add(event);
+        return pending.size() == 1;
+    }
+
+    private synchronized List<byte[]> takePending() {
+        List<byte[]> batch = pending;
+        pending = new ArrayList<>();
+        return batch;
+    }
+
+    /** One check covers a batch, because it may verify a certificate on a thread that also serves heartbeats. */
+    private void writePending() {
+        List<byte[]> batch = takePending();
+        if (!permitted.getAsBoolean()) {
+            context.close();
+            return;
+        }
+        for (byte[] event : batch) {
+            context.write(new DefaultHttpContent(Unpooled.wrappedBuffer(event)))
+                    .addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
+        }
+        context.flush();
     }
 
     @Override

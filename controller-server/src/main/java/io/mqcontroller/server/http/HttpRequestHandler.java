@@ -173,7 +173,7 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<FullHttpReque
             done(context, request, new Answer(200, EventStreamWriter.CONTENT_TYPE, new byte[0]));
             return;
         }
-        EventStreamWriter outlet = new EventStreamWriter(context);
+        EventStreamWriter outlet = new EventStreamWriter(context, () -> isStillPermitted(context, request));
         Optional<Answer> instead = stream.open(request, outlet);
         if (instead.isPresent()) {
             done(context, request, instead.get());
@@ -182,6 +182,15 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<FullHttpReque
         streaming = true;
         deadline.cancel(false);
         outlet.begin();
+    }
+
+    /** The caller is determined again, because its certificate may have expired or been revoked since the request. */
+    private boolean isStillPermitted(ChannelHandlerContext context, HttpCall.Request request) {
+        Caller now = door.callers().apply(context.channel());
+        return door.guard()
+                .refusal(new HttpCall.Request(
+                        request.method(), request.path(), request.parameters(), request.headers(), request.body(), now))
+                .isEmpty();
     }
 
     private static Answer answer(HttpPage page, Query query, String path) {

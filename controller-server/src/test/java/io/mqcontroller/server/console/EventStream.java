@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import org.awaitility.Awaitility;
 
 /** A client that reads raw server-sent events. */
 final class EventStream implements AutoCloseable {
@@ -19,11 +21,16 @@ final class EventStream implements AutoCloseable {
 
     /** @param lastEventId as a browser sends it when it comes back; empty: not */
     EventStream(int port, String cursor, String lastEventId) throws IOException {
+        this(port, cursor, lastEventId, "");
+    }
+
+    EventStream(int port, String cursor, String lastEventId, String cookie) throws IOException {
         socket = new Socket("127.0.0.1", port);
         socket.setSoTimeout(TIMEOUT_MS);
         String again = lastEventId.isEmpty() ? "" : "Last-Event-ID: " + lastEventId + "\r\n";
         socket.getOutputStream()
-                .write(("GET /api/v1/events?after=" + cursor + " HTTP/1.1\r\nHost: x\r\n" + again + "\r\n")
+                .write(("GET /api/v1/events?after=" + cursor + " HTTP/1.1\r\nHost: x\r\nCookie: " + cookie + "\r\n"
+                                + again + "\r\n")
                         .getBytes(StandardCharsets.US_ASCII));
         in = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
         StringBuilder lines = new StringBuilder();
@@ -57,6 +64,13 @@ final class EventStream implements AutoCloseable {
             }
         }
         throw new IOException("the stream has ended");
+    }
+
+    /** Passes over all events until the server closes the stream. */
+    void awaitEnd() {
+        Awaitility.await("the end of the stream")
+                .atMost(Duration.ofMillis(TIMEOUT_MS))
+                .until(() -> in.read(new char[1 << 16]) < 0);
     }
 
     @Override

@@ -33,6 +33,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests signing in, and the protection of actions against other sites. */
 @Tag("nightly")
@@ -102,6 +104,34 @@ class SignInTest {
         assertEquals(200, post("/api/v1/switch-over", REPLICA, cookie).statusCode());
         nanos.addAndGet(TimeUnit.MINUTES.toNanos(31));
         assertEquals(401, post("/api/v1/switch-over", REPLICA, cookie).statusCode());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sign-out", "next sign-in", "idle time", "longest time"})
+    void aStreamEndsWithItsSession(String cause) throws Exception {
+        String cookie = signIn();
+        try (EventStream events = new EventStream(cluster.port(), "", "", cookie)) {
+            events.next("reset");
+            switch (cause) {
+                case "sign-out" -> send(request("/api/v1/session", cookie).DELETE());
+                case "next sign-in" -> post("/api/v1/session", RIGHT, cookie);
+                case "idle time" -> {
+                    // Neither events nor the page's checks of its session are activity.
+                    nanos.addAndGet(TimeUnit.MINUTES.toNanos(29));
+                    events.next("sample");
+                    assertTrue(get("/api/v1/session", cookie).body().contains("\"signedIn\":true"));
+                    nanos.addAndGet(TimeUnit.MINUTES.toNanos(2));
+                }
+                default -> {
+                    for (int minutes = 0; minutes <= 8 * 60; minutes += 20) {
+                        assertEquals(
+                                200, post("/api/v1/undrain", REPLICA, cookie).statusCode());
+                        nanos.addAndGet(TimeUnit.MINUTES.toNanos(20));
+                    }
+                }
+            }
+            events.awaitEnd();
+        }
     }
 
     @Test

@@ -28,10 +28,19 @@ public final class Browser implements AutoCloseable {
 
     private final ManagedProcess process;
     private final DevTools page;
+    private final String host;
+    private final boolean firstTab;
 
-    private Browser(ManagedProcess process, DevTools page) {
+    /** @param host where the browser's debugging port listens */
+    private Browser(ManagedProcess process, String host, boolean firstTab) {
         this.process = process;
-        this.page = page;
+        this.host = host;
+        this.firstTab = firstTab;
+        HttpClient client = HttpClient.newHttpClient();
+        page = new DevTools(client, pageOf(client, host));
+        page.call("Runtime.enable", "{}");
+        page.call("Log.enable", "{}");
+        page.call("Page.enable", "{}");
     }
 
     /**
@@ -60,12 +69,7 @@ public final class Browser implements AutoCloseable {
                     .atMost(START_TIMEOUT)
                     .pollInterval(Duration.ofMillis(50))
                     .until(() -> hostIn(Files.readString(log)), found -> !found.isEmpty());
-            HttpClient client = HttpClient.newHttpClient();
-            DevTools page = new DevTools(client, pageOf(client, host));
-            page.call("Runtime.enable", "{}");
-            page.call("Log.enable", "{}");
-            page.call("Page.enable", "{}");
-            Browser browser = new Browser(process, page);
+            Browser browser = new Browser(process, host, true);
             browser.show(address);
             return browser;
         } catch (RuntimeException e) {
@@ -120,6 +124,30 @@ public final class Browser implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted", e);
         }
+    }
+
+    /** Opens another tab, which shares the cookies. Closing it leaves the browser running. */
+    public Browser openTab(String address) {
+        Browser tab = new Browser(process, host, false);
+        tab.show(address);
+        return tab;
+    }
+
+    /** Selects the tab. One in the background draws no animation frames. */
+    public void bringToFront() {
+        page.call("Page.bringToFront", "{}");
+    }
+
+    /** Makes the tab's new requests fail, or work again. */
+    public void setOffline(boolean offline) {
+        page.call("Network.enable", "{}");
+        page.call(
+                "Network.emulateNetworkConditions",
+                "{\"offline\":" + offline + ",\"latency\":0,\"downloadThroughput\":-1,\"uploadThroughput\":-1}");
+    }
+
+    public void clearCookies() {
+        page.call("Network.clearBrowserCookies", "{}");
     }
 
     /** Goes to another page; does not wait until it is there. */
@@ -204,11 +232,13 @@ public final class Browser implements AutoCloseable {
     @Override
     public void close() {
         try {
-            page.call("Browser.close", "{}");
+            page.call(firstTab ? "Browser.close" : "Page.close", "{}");
         } catch (RuntimeException alreadyGone) {
             // It is ended below, whatever it says.
         }
         page.close();
-        process.close();
+        if (firstTab) {
+            process.close();
+        }
     }
 }

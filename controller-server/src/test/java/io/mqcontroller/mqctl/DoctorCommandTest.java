@@ -21,12 +21,14 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that {@code mqctl doctor} calls nothing "ok" that it could not check. */
 @NullMarked
 class DoctorCommandTest {
     private volatile boolean secured = true;
+    private volatile String authentication = "false";
     private final List<ReplicaDetails> moreReplicas = new CopyOnWriteArrayList<>();
     private final CtlHarness ctl = new CtlHarness(this::answer);
 
@@ -56,6 +58,17 @@ class DoctorCommandTest {
                 "doctor",
                 "warn   name servers: not checked",
                 "warn   not checked: cannot read the disk and the limits of n0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "false, any client on any host can change masters",
+        "protected, every user of a trusted host can change masters",
+        "true, registered replicas need no credentials until the grace period ends"
+    })
+    void theWarningSaysWhoNeedsNoCredentials(String mode, String exposure) {
+        authentication = mode;
+        ctl.expect(1, "doctor", "authentication is not enforced, so " + exposure);
     }
 
     @Test
@@ -135,6 +148,8 @@ class DoctorCommandTest {
                     .setRole(NodeRole.LEADER)
                     .setReady(true)
                     .setLeader("n0");
+        } else if (request.getOperator().hasSecurity()) {
+            reply.getSecurityBuilder().setDemand(authentication);
         } else if (request.getOperator().hasGroups()) {
             reply.getGroupsBuilder()
                     .addGroupsBuilder()

@@ -160,10 +160,18 @@ public final class DoctorCommand extends SessionCommand {
         }
         SecurityReply security = answer.frame().getOperator().getSecurity();
         if (!security.getInForce()) {
-            return Optional.of("authentication is not enforced, so any client can change masters"
+            return Optional.of("authentication is not enforced, so " + exposureOf(security.getDemand())
                     + (security.getTlsDemanded() ? "" : "; TLS is not enforced"));
         }
         return security.getTlsDemanded() ? Optional.empty() : Optional.of("TLS is not enforced");
+    }
+
+    private static String exposureOf(String authenticationEnabled) {
+        return switch (authenticationEnabled) {
+            case "protected" -> "every user of a trusted host can change masters";
+            case "true" -> "registered replicas need no credentials until the grace period ends";
+            default -> "any client on any host can change masters";
+        };
     }
 
     private static Map<String, MetricsText> metrics(

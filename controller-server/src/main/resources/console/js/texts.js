@@ -348,7 +348,7 @@ export const TEXTS = {
   "session.untrusted-title": { "en": "This host is not trusted", "zh": "该主机不受信任" },
   "session.untrusted": {
     "en": "The controller sees your browser at {address}, which is not a trusted host. To trust it, add that address to trustedHosts on a controller's machine:",
-    "zh": "Controller 看到的浏览器地址是 {address}，它不是受信任主机。如需信任该地址，请在 Controller 所在机器上把它加入 trustedHosts："
+    "zh": "Controller 看到的浏览器地址是 {address}，它不是受信任的主机。如需信任该地址，请在 Controller 所在机器上把它加入 trustedHosts："
   },
   "session.untrusted-list": {
     "en": "Replace LIST with the present entries, which mqctl config show trustedHosts prints.",

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the streams of a client with a certificate end when it is revoked. */
-@Tag("extended")
+@Tag("nightly")
 class StreamsEndTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

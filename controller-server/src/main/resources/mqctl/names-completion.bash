@@ -34,7 +34,7 @@ _mqctl_names() {
     --context* | " context use" | " context remove")
       mqctl context list -o plain | cut -f2 ;;
     --group* | " group describe" | " group check" | " group elect" | " group switchover" | " group compare" | " group repair" | \
-      " group add" | " group retire" | " group rebuild" | \
+      " group add" | " group admit" | " group retire" | " group rebuild" | \
       " group clean" | " group replace" | " group expect" | " events" | " pause" | " resume" | " group truncated list" | \
       " group truncated show" | " group truncated export" | " group truncated resend" | " group truncated dismiss")
       mqctl "${ask[@]}" group list --timeout 1s -o plain | cut -f"$fields" | tr '\t' / ;;

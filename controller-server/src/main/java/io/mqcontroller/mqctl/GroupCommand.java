@@ -1,6 +1,7 @@
 package io.mqcontroller.mqctl;
 
 import io.mqcontroller.mqctl.client.CommandGroup;
+import io.mqcontroller.mqctl.group.AdmitCommand;
 import io.mqcontroller.mqctl.group.CleanGroupCommand;
 import io.mqcontroller.mqctl.group.CompareLogsCommand;
 import io.mqcontroller.mqctl.group.DescribeGroupCommand;
@@ -29,6 +30,7 @@ import picocli.CommandLine.Command;
             CompareLogsCommand.class,
             RepairLogCommand.class,
             TruncatedCommand.class,
+            AdmitCommand.class,
             CleanGroupCommand.class,
             ReplaceReplicaCommand.class,
             RebuildCommand.class,

@@ -3,6 +3,8 @@ package io.mqcontroller.mqctl;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.mqcontroller.mqctl.group.Groups;
+import io.mqcontroller.proto.controller.AdmitHostRequest;
 import io.mqcontroller.proto.controller.EventKind;
 import io.mqcontroller.proto.controller.EventsReply;
 import io.mqcontroller.proto.controller.GroupDetails;
@@ -20,6 +22,7 @@ class IncidentReportsTest {
     private final NodeStatusReply.Builder leader = NodeStatusReply.newBuilder();
     private final EventsReply.Builder events = EventsReply.newBuilder();
     private final List<PauseElectionsRequest> pauses = new CopyOnWriteArrayList<>();
+    private final List<AdmitHostRequest> admissions = new CopyOnWriteArrayList<>();
     private final CtlHarness ctl = new CtlHarness(request -> {
         ServerFrame.Builder reply = GroupFixtures.answer(request, group);
         if (request.getOperator().hasNodeStatus()) {
@@ -28,6 +31,8 @@ class IncidentReportsTest {
             reply.getOperatorBuilder().setEvents(events);
         } else if (request.getOperator().hasPauseElections()) {
             pauses.add(request.getOperator().getPauseElections());
+        } else if (request.getOperator().hasAdmitHost()) {
+            admissions.add(request.getOperator().getAdmitHost());
         }
         return reply;
     });
@@ -116,6 +121,27 @@ class IncidentReportsTest {
                                 .setGroup(GroupFixtures.GROUP)
                                 .build()),
                 pauses);
+    }
+
+    @Test
+    void statusListsAWaitingHostWithTheCommandThatAdmitsIt() {
+        String command = "group admit " + Groups.name(GroupFixtures.GROUP) + " 10.9.9.9";
+        leader.addWaitingBuilder()
+                .setGroup(GroupFixtures.GROUP)
+                .setHost("10.9.9.9")
+                .setSinceWallMs(1)
+                .setCommand("mqctl " + command);
+        ctl.expect(0, "status", "Host 10.9.9.9 waits", "a new replica", "mqctl " + command);
+        ctl.expect(0, "status -o json", "\"host\" : \"10.9.9.9\"", "\"brokerId\" : null", "mqctl " + command);
+
+        ctl.expect(2, "group admit broker-a 10.9", "neither an IP address");
+        ctl.expect(0, command, "admitted: 10.9.9.9");
+        assertEquals(
+                List.of(AdmitHostRequest.newBuilder()
+                        .setGroup(GroupFixtures.GROUP)
+                        .setHost("10.9.9.9")
+                        .build()),
+                admissions);
     }
 
     @Test

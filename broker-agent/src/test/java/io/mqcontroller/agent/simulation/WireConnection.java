@@ -198,7 +198,8 @@ final class WireConnection {
 
     /** As a broker without an agent is told. */
     static GroupView view(BrokerGroup group) {
-        return view(new RoleView(group, false, new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>()));
+        return view(new RoleView(
+                group, false, new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>()));
     }
 
     private static <T> void reply(

@@ -9,6 +9,7 @@ import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Lifecycle;
 import io.mqcontroller.controller.state.MessageLoss;
+import io.mqcontroller.controller.state.Origin;
 import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.controller.state.Unfitness;
@@ -98,6 +99,9 @@ public interface ControllerService {
     /** Records a group's phase. Answered with false if a controller might not know such records. */
     CompletionStage<Reply<Boolean>> enterPhase(EnterPhase request);
 
+    /** Lets a host add a replica to a group, or take over one that is down. Answered with the wall time at which that expires. */
+    CompletionStage<Reply<Long>> admitHost(AdmitHost request);
+
     /** Closes open losses without recovering them. Answered with those that were open. */
     CompletionStage<Reply<List<MessageLoss>>> dismissLosses(DismissLosses request);
 
@@ -166,11 +170,26 @@ public interface ControllerService {
     /** @param replica and {@code id}: empty for any */
     record DismissLosses(GroupRef group, Optional<BrokerId> replica, String id) {}
 
-    /** A replica as a request names it. */
-    record ReplicaRef(GroupRef group, BrokerId id) {}
+    /** @param host an IP address, spelled as in {@link Origin#host} */
+    record AdmitHost(GroupRef group, String host) {}
+
+    /**
+     * A replica as a request names it.
+     *
+     * @param sender the replica that asks; empty for an operator
+     */
+    record ReplicaRef(GroupRef group, BrokerId id, Optional<BrokerId> sender) {
+        public ReplicaRef(GroupRef group, BrokerId id) {
+            this(group, id, Optional.empty());
+        }
+    }
 
     /** @param masterEpoch under which it was master */
-    record BrokerEnded(GroupKey group, BrokerId id, int masterEpoch, OptionalLong downMs) {
+    record BrokerEnded(GroupKey group, BrokerId id, int masterEpoch, OptionalLong downMs, Origin origin) {
+        public BrokerEnded(GroupKey group, BrokerId id, int masterEpoch, OptionalLong downMs) {
+            this(group, id, masterEpoch, downMs, Origin.INTERNAL);
+        }
+
         /** The report of an older companion, which does not say how long the broker has been down. */
         public BrokerEnded(GroupKey group, BrokerId id, int masterEpoch) {
             this(group, id, masterEpoch, OptionalLong.empty());
@@ -178,7 +197,11 @@ public interface ControllerService {
     }
 
     /** Describes a broker that is loading its store. */
-    record BrokerStarting(GroupKey group, StartingBroker report) {}
+    record BrokerStarting(GroupKey group, StartingBroker report, Origin origin) {
+        public BrokerStarting(GroupKey group, StartingBroker report) {
+            this(group, report, Origin.INTERNAL);
+        }
+    }
 
     /**
      * An agent's heartbeat.

@@ -1,7 +1,9 @@
 package io.mqcontroller.controller.api;
 
+import io.mqcontroller.controller.liveness.WaitingHost;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.raft.core.NodeId;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -24,6 +26,7 @@ import java.util.Optional;
  * @param groupsMixed groups in which some replicas have an agent and some have none
  * @param agents totals over the agents
  * @param problems groups that are not well; by the replicated state alone if not leading
+ * @param waiting the hosts that wait for admission; none if not leading
  */
 public record ControllerView(
         ClusterMetadata metadata,
@@ -42,7 +45,8 @@ public record ControllerView(
         int replicasWithAgent,
         int groupsMixed,
         AgentsView agents,
-        GroupProblems problems) {
+        GroupProblems problems,
+        List<WaitingHost> waiting) {
     public static final ControllerView EMPTY = new ControllerView(
             ClusterMetadata.EMPTY,
             false,
@@ -60,12 +64,14 @@ public record ControllerView(
             0,
             0,
             AgentsView.NONE,
-            GroupProblems.NONE);
+            GroupProblems.NONE,
+            List.of());
 
     public ControllerView {
         Objects.requireNonNull(metadata, "metadata");
         Objects.requireNonNull(leader, "leader");
         Objects.requireNonNull(agents, "agents");
         Objects.requireNonNull(problems, "problems");
+        waiting = List.copyOf(waiting);
     }
 }

@@ -33,7 +33,8 @@ public final class RestoreMetadata {
                 each(old.tombstones(), RestoreMetadata::from),
                 old.masterLeaseMs(),
                 Optional.empty(),
-                old.lifecycles());
+                old.lifecycles(),
+                old.admissionsSinceWallMs());
     }
 
     private static <V> PersistentSortedMap<GroupKey, V> each(
@@ -65,7 +66,8 @@ public final class RestoreMetadata {
                 Optional.empty(),
                 old.losses(),
                 Optional.empty(),
-                old.minimum());
+                old.minimum(),
+                old.admission());
     }
 
     private static Tombstone from(Tombstone old) {

@@ -104,6 +104,12 @@ public final class OperatorActions {
         });
     }
 
+    /** Notes the admission of a host. */
+    public CompletionStage<Reply<Long>> admitted(
+            CompletionStage<Reply<Long>> admission, GroupKey group, String host, String by) {
+        return noted(admission, untilWallMs -> tell(Optional.of(group), "admit host " + host, by));
+    }
+
     /** Notes the dismissal of losses. */
     public CompletionStage<Reply<List<MessageLoss>>> dismissed(
             CompletionStage<Reply<List<MessageLoss>>> dismissal, GroupKey group, String by) {

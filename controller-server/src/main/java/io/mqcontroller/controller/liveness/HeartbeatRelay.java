@@ -98,6 +98,7 @@ public final class HeartbeatRelay {
                 life.haAddress,
                 life.highestEpoch,
                 "",
-                life.candidacy);
+                life.candidacy,
+                life.origin);
     }
 }

@@ -4,6 +4,7 @@ import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.Origin;
 import java.util.Objects;
 
 /**
@@ -17,6 +18,7 @@ import java.util.Objects;
  * @param haAddress from which slaves copy its log, or "" if not known
  * @param knownMasterEpoch the highest masterEpoch that the replica knows, or -1 if it does not report it
  * @param host from which the heartbeat came, or "" if not known
+ * @param origin as the controller that received it saw it
  */
 public record HeartbeatReport(
         GroupKey group,
@@ -33,12 +35,14 @@ public record HeartbeatReport(
         String haAddress,
         int knownMasterEpoch,
         String host,
-        Candidacy candidacy) {
+        Candidacy candidacy,
+        Origin origin) {
     public HeartbeatReport {
         Objects.requireNonNull(fitness, "fitness");
         Objects.requireNonNull(haAddress, "haAddress");
         Objects.requireNonNull(host, "host");
         Objects.requireNonNull(candidacy, "candidacy");
+        Objects.requireNonNull(origin, "origin");
     }
 
     /** The same heartbeat of a replica whose epochs are not known. */
@@ -66,6 +70,7 @@ public record HeartbeatReport(
                 haAddress,
                 newKnownMasterEpoch,
                 host,
-                candidacy);
+                candidacy,
+                origin);
     }
 }

@@ -2,6 +2,7 @@ package io.mqcontroller.controller.liveness;
 
 import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.Fitness;
+import io.mqcontroller.controller.state.Origin;
 import io.mqcontroller.controller.state.ReplicaReport;
 import io.mqcontroller.proto.config.PeerProfile;
 import io.mqcontroller.raft.core.NodeId;
@@ -33,6 +34,9 @@ final class ReplicaLife {
 
     /** Host from which its heartbeats came to this member, or "". */
     String host = "";
+
+    /** Of its newest heartbeat. */
+    Origin origin = Origin.INTERNAL;
 
     /** The connection to this member over which its agent's newest heartbeat came, or -1. */
     long agentConnection = -1;

@@ -58,6 +58,7 @@ public final class ReplicaLiveness {
     private SortedMap<BrokerId, ReplicaLife> livesOfLast;
     private final DeadlineQueue deadlines = new DeadlineQueue();
     private final ConnectionIndex connections = new ConnectionIndex();
+    private final WaitingHosts waiting = new WaitingHosts();
     private int size;
     private boolean brokersWait;
 
@@ -223,6 +224,12 @@ public final class ReplicaLiveness {
         ReplicaLife life = find(key.group(), key.id());
         ReplicaLife.Path path = life == null ? null : life.pathThrough(self);
         return path == null ? OptionalLong.empty() : OptionalLong.of(path.connection);
+    }
+
+    /** The IP address from which the newest heartbeat of a living replica came, or "". */
+    public String sourceOf(ReplicaKey key) {
+        ReplicaLife life = find(key.group(), key.id());
+        return life == null || !life.alive || !life.reported ? "" : life.origin.host();
     }
 
     /** The address that a replica last said it listens at, or "". */
@@ -506,6 +513,11 @@ public final class ReplicaLiveness {
         return ids;
     }
 
+    /** The hosts whose brokers are kept out of this table until an operator admits them. */
+    public WaitingHosts waiting() {
+        return waiting;
+    }
+
     /** Number of replicas in this table, registered or not. */
     public int size() {
         return size;
@@ -573,6 +585,7 @@ public final class ReplicaLiveness {
         life.fitness = report.fitness();
         life.haAddress = life.haAddress.equals(report.haAddress()) ? life.haAddress : report.haAddress();
         life.host = report.host().isEmpty() || report.host().equals(life.host) ? life.host : report.host();
+        life.origin = life.origin.equals(report.origin()) ? life.origin : report.origin();
         life.candidacy = life.candidacy.equals(report.candidacy()) ? life.candidacy : report.candidacy();
         if (!life.reported) {
             life.waitUntilMs = report.heardAtMs() + settings.get(Settings.RESTART_ELECTION_WAIT_MS);

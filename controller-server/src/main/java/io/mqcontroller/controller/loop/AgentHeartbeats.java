@@ -14,6 +14,7 @@ import io.mqcontroller.controller.liveness.HeartbeatResult;
 import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
+import io.mqcontroller.controller.mastership.Admissions;
 import io.mqcontroller.controller.mastership.DamagedMasters;
 import io.mqcontroller.controller.mastership.Elections;
 import io.mqcontroller.controller.mastership.GroupAssessor;
@@ -66,6 +67,7 @@ final class AgentHeartbeats {
     private final SlowMasters slowMasters;
     private final LogComparisonOrders logOrders;
     private final IdentityConflicts identities;
+    private final Admissions admissions;
     private final RecordCorrections corrections;
     private final GroupMinimums minimums;
 
@@ -83,6 +85,7 @@ final class AgentHeartbeats {
             DamagedMasters damagedMasters,
             LogComparisonOrders logOrders,
             IdentityConflicts identities,
+            Admissions admissions,
             RecordCorrections corrections,
             GroupMinimums minimums,
             ControllerObserver observer) {
@@ -101,6 +104,7 @@ final class AgentHeartbeats {
         slowMasters = new SlowMasters(clock, assessor);
         this.logOrders = logOrders;
         this.identities = identities;
+        this.admissions = admissions;
         this.corrections = corrections;
         this.minimums = minimums;
         this.observer = observer;
@@ -183,6 +187,11 @@ final class AgentHeartbeats {
                     "an address must have 1 to " + Limits.MAX_TEXT_LENGTH
                             + " characters; only the replication address may be empty");
         }
+        Optional<String> notAdmitted = admissions.checkHeartbeat(
+                key, heartbeat.id(), heartbeat.address(), heartbeat.connection().origin());
+        if (notAdmitted.isPresent()) {
+            return refused(Refusal.HOST_NOT_ADMITTED, notAdmitted.get());
+        }
         ReplicaKey replica = new ReplicaKey(key, heartbeat.id());
         if (liveness.hasReconnected(
                 replica, heartbeat.address(), heartbeat.connection().value())) {
@@ -255,7 +264,8 @@ final class AgentHeartbeats {
                 heartbeat.haAddress(),
                 heartbeat.knownMasterEpoch(),
                 "",
-                heartbeat.candidacy());
+                heartbeat.candidacy(),
+                heartbeat.connection().origin());
     }
 
     private Fitness fitnessOf(AgentHeartbeat heartbeat, BrokerGroup group) {

@@ -17,6 +17,7 @@ import io.mqcontroller.controller.liveness.HeartbeatReport;
 import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
+import io.mqcontroller.controller.mastership.Admissions;
 import io.mqcontroller.controller.mastership.ControllerSettings;
 import io.mqcontroller.controller.mastership.DamagedMasters;
 import io.mqcontroller.controller.mastership.Drains;
@@ -92,6 +93,9 @@ public final class ControllerCore {
     /** Capability of controllers that can read {@link MetadataRecord.MinimumChanged}; others stop at it. */
     public static final String KNOWS_GROUP_MINIMUM = "records-9";
 
+    /** Capability of controllers that can read {@link MetadataRecord.AdmissionsBegan} and what follows it, which is the same format. */
+    public static final String KNOWS_ADMISSIONS = KNOWS_GROUP_MINIMUM;
+
     private static final Logger LOG = LoggerFactory.getLogger(ControllerCore.class);
     private static final long MEND_INTERVAL_MS = 100;
     private static final int RECENT_STATES = 64;
@@ -110,6 +114,7 @@ public final class ControllerCore {
     private final Drains drains;
     private final Elections elections;
     private final LogContradictions logs;
+    private final Admissions admissions;
     private final HeartbeatIntake heartbeats;
     private final HeartbeatForwarding forwarding;
     private final RequestHandler requests;
@@ -177,8 +182,9 @@ public final class ControllerCore {
         drains = new Drains(clock, log, marks, switchOvers, assessor, observer);
         logs = new LogContradictions(log, liveness, () -> consensus.allKnow(KNOWS_PARTED_LOGS));
         SyncStateSets syncStateSets = new SyncStateSets(clock, log, liveness, elections, logs, marks, observer);
+        admissions = new Admissions(clock, log, liveness, () -> consensus.allKnow(KNOWS_ADMISSIONS));
         heartbeats = new HeartbeatIntake(
-                clock, log, liveness, elections, marks, losses, syncStateSets, lags, identities, observer);
+                clock, log, liveness, elections, marks, losses, syncStateSets, lags, identities, admissions, observer);
         forwarding = new HeartbeatForwarding(
                 clock, consensus, log, liveness, heartbeats, observer, ControllerSettings.RELAY_INTERVAL_MS);
         LogComparisonOrders logOrders = new LogComparisonOrders(log, agents);
@@ -213,6 +219,7 @@ public final class ControllerCore {
                         new DamagedMasters(switchOvers, assessor),
                         logOrders,
                         identities,
+                        admissions,
                         corrections,
                         minimums,
                         observer),
@@ -232,6 +239,7 @@ public final class ControllerCore {
                                 consensus.voters())),
                 logOrders,
                 identities,
+                admissions,
                 () -> consensus.allKnow(KNOWS_LIFECYCLES),
                 observer);
         announcer = new RoleAnnouncer(notifier, liveness);
@@ -267,6 +275,7 @@ public final class ControllerCore {
                 identities,
                 corrections,
                 minimums,
+                admissions,
                 agents::clear,
                 lags::clear);
     }
@@ -353,6 +362,7 @@ public final class ControllerCore {
             case ControllerEvent.Leading leading -> onLeading(leading.term());
             case ControllerEvent.Following following -> onFollowing(following.term(), following.leader());
             case ControllerEvent.BrokersWait wait -> liveness.brokersWait(wait.now());
+            case ControllerEvent.HostsResolved resolved -> admissions.onResolved(resolved.addresses());
             case ControllerEvent.PolicyChanged changed -> elections.changePolicy(changed.policy());
             case ControllerEvent.Capture capture -> {
                 ReplicatedState captured = log.committed();
@@ -410,7 +420,11 @@ public final class ControllerCore {
                 "",
                 -1,
                 heartbeat.connection().host(),
-                Candidacy.UNKNOWN);
+                Candidacy.UNKNOWN,
+                heartbeat.connection().origin());
+        if (!heartbeats.admits(report)) {
+            return;
+        }
         heartbeats.hear(report, consensus.self());
         observer.onHeartbeat(false);
         forwarding.heard(new ReplicaKey(heartbeat.group(), heartbeat.id()));

@@ -100,6 +100,13 @@ public sealed interface ControllerEvent {
     /** Brokers wait at this member's port for a handshake, or do so no more. */
     record BrokersWait(boolean now) implements ControllerEvent {}
 
+    /** The name service has given these IP addresses for the names under which replicas without a binding are recorded. */
+    record HostsResolved(Map<String, List<String>> addresses) implements ControllerEvent {
+        public HostsResolved {
+            addresses = Map.copyOf(addresses);
+        }
+    }
+
     /** An operator allowed or forbade unclean elections. */
     record PolicyChanged(ElectionPolicy policy) implements ControllerEvent {}
 

@@ -19,6 +19,7 @@ import io.mqcontroller.raft.node.FaultHandler;
 import io.mqcontroller.raft.node.RaftNode;
 import io.mqcontroller.raft.node.StateMachine;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -144,6 +145,11 @@ public final class ControllerLoop implements AutoCloseable, LoopService.EventQue
     /** Tells whether brokers wait at the port for a handshake; any thread. */
     public void brokersWait(boolean now) {
         mailbox.put(new ControllerEvent.BrokersWait(now));
+    }
+
+    /** Tells the IP addresses of the names under which replicas without a binding are recorded; any thread. */
+    public void hostsResolved(Map<String, List<String>> addresses) {
+        mailbox.put(new ControllerEvent.HostsResolved(addresses));
     }
 
     /** Has masters chosen by {@code policy} from the next turn on; any thread. */

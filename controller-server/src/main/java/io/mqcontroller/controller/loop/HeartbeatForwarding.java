@@ -86,7 +86,7 @@ final class HeartbeatForwarding {
         try {
             RelayCodec.Relay content = RelayCodec.decode(relayed.payload(), clock.nowMs());
             for (HeartbeatReport report : content.heartbeats()) {
-                if (!isOfAgent(report)) {
+                if (!isOfAgent(report) && heartbeats.admits(report)) {
                     heartbeats.hear(report, relayed.from());
                     observer.onHeartbeat(true);
                 }

@@ -7,6 +7,7 @@ import io.mqcontroller.controller.liveness.HeartbeatResult;
 import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
+import io.mqcontroller.controller.mastership.Admissions;
 import io.mqcontroller.controller.mastership.Elections;
 import io.mqcontroller.controller.mastership.FirstElections;
 import io.mqcontroller.controller.mastership.IdentityConflicts;
@@ -37,6 +38,7 @@ final class HeartbeatIntake {
     private final SyncStateSets syncStateSets;
     private final SlaveLags lags;
     private final IdentityConflicts identities;
+    private final Admissions admissions;
     private final ControllerObserver observer;
 
     private long epochLogDueMs = Long.MIN_VALUE;
@@ -51,6 +53,7 @@ final class HeartbeatIntake {
             SyncStateSets syncStateSets,
             SlaveLags lags,
             IdentityConflicts identities,
+            Admissions admissions,
             ControllerObserver observer) {
         this.clock = clock;
         this.log = log;
@@ -61,7 +64,25 @@ final class HeartbeatIntake {
         this.syncStateSets = syncStateSets;
         this.lags = lags;
         this.identities = identities;
+        this.admissions = admissions;
         this.observer = observer;
+    }
+
+    /**
+     * Whether the heartbeat of an unmodified broker may be taken in. A follower checks too: it relays only the newest heartbeat of a
+     * replica, and its table counts once it leads. It cannot judge one for a group that it has not learned of yet.
+     */
+    boolean admits(HeartbeatReport report) {
+        boolean admitted = (report.origin().vouched()
+                        || log.isLeading()
+                        || log.group(report.group()).isPresent())
+                && admissions
+                        .checkHeartbeat(report.group(), report.id(), report.address(), report.origin())
+                        .isEmpty();
+        if (!admitted) {
+            observer.onHeartbeatRefused("host_not_admitted");
+        }
+        return admitted;
     }
 
     /** Takes in a heartbeat that {@code node} heard; if it is refused, the caller tells the sender. */
@@ -136,6 +157,7 @@ final class HeartbeatIntake {
                 if (marks.heard(group, report)) {
                     elections.mayBeNeeded(group.key());
                 }
+                admissions.heard(group, report);
             });
         }
     }

@@ -134,6 +134,11 @@ public final class LoopService implements ControllerService {
     }
 
     @Override
+    public CompletionStage<Reply<Long>> admitHost(AdmitHost request) {
+        return ask(RequestHandler::admitHost, request);
+    }
+
+    @Override
     public CompletionStage<Reply<List<MessageLoss>>> dismissLosses(DismissLosses request) {
         return ask(RequestHandler::dismissLosses, request);
     }

@@ -6,6 +6,7 @@ import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.Origin;
 import io.mqcontroller.proto.liveness.LivenessRelay;
 import io.mqcontroller.proto.liveness.RelayedHeartbeat;
 import io.mqcontroller.raft.core.Bytes;
@@ -36,6 +37,8 @@ final class RelayCodec {
                     .setAgeMs(Math.max(0, nowMs - report.heardAtMs()))
                     .setFitnessValue(report.fitness().ordinal())
                     .setHaAddress(report.haAddress())
+                    .setSourceHost(report.origin().host())
+                    .setRestricted(!report.origin().vouched())
                     .setKnownMasterEpoch(report.knownMasterEpoch()));
         }
         return Bytes.wrap(builder.build().toByteArray());
@@ -61,7 +64,11 @@ final class RelayCodec {
                     h.getHaAddress(),
                     h.getKnownMasterEpoch(),
                     "",
-                    Candidacy.UNKNOWN));
+                    Candidacy.UNKNOWN,
+                    new Origin(
+                            h.getSourceHost(),
+                            h.getRestricted() ? Origin.Trust.RESTRICTED : Origin.Trust.UNCHECKED,
+                            "")));
         }
         return new Relay(heartbeats, relay.getClosedConnectionsList());
     }

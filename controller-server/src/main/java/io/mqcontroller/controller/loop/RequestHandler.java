@@ -22,6 +22,7 @@ import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
+import io.mqcontroller.controller.mastership.Admissions;
 import io.mqcontroller.controller.mastership.Drains;
 import io.mqcontroller.controller.mastership.ElectionPauses;
 import io.mqcontroller.controller.mastership.ElectionRequests;
@@ -46,6 +47,7 @@ import io.mqcontroller.controller.state.Limits;
 import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.MetadataRecord;
+import io.mqcontroller.controller.state.Origin;
 import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
@@ -86,6 +88,7 @@ final class RequestHandler {
     private final GroupInspection inspection;
     private final LogComparisonOrders logOrders;
     private final IdentityConflicts identities;
+    private final Admissions admissions;
     private final BooleanSupplier allKnowLifecycles;
     private final ControllerObserver observer;
 
@@ -109,6 +112,7 @@ final class RequestHandler {
             GroupInspection inspection,
             LogComparisonOrders logOrders,
             IdentityConflicts identities,
+            Admissions admissions,
             BooleanSupplier allKnowLifecycles,
             ControllerObserver observer) {
         this.clock = clock;
@@ -130,6 +134,7 @@ final class RequestHandler {
         this.inspection = inspection;
         this.logOrders = logOrders;
         this.identities = identities;
+        this.admissions = admissions;
         this.allKnowLifecycles = allKnowLifecycles;
         this.observer = observer;
     }
@@ -157,17 +162,27 @@ final class RequestHandler {
                 || isBadText("applyBrokerId", "registerCheckCode", request.registerCheckCode(), answer)) {
             return;
         }
-        conclude(
-                "applyBrokerId",
-                ApplyBrokerId.decide(log.speculative(), request.group(), request.id(), request.registerCheckCode()),
-                answer,
-                Function.identity());
+        Origin origin = request.connection().origin();
+        if (isRejected("applyBrokerId", admissions.checkApplication(request.group(), request.id(), origin), answer)) {
+            return;
+        }
+        Decision<GroupKey> decision =
+                ApplyBrokerId.decide(log.speculative(), request.group(), request.id(), request.registerCheckCode());
+        // A retry binds nothing: its check code is an address and a time, which another host can guess.
+        if (log.group(request.group()).filter(group -> group.has(request.id())).isEmpty()) {
+            decision = admissions.withBinding(decision, request.group(), request.id(), "", origin);
+        }
+        conclude("applyBrokerId", decision, answer, Function.identity());
     }
 
     void register(Register request, Consumer<Reply<RoleView>> answer) {
         if (isBadGroup("register", request.group(), answer)
                 || isBadText("register", "address", request.address(), answer)
                 || !request.haAddress().isEmpty() && isBadText("register", "haAddress", request.haAddress(), answer)) {
+            return;
+        }
+        Origin origin = request.connection().origin();
+        if (isForeign("register", request.group(), request.id(), origin, answer)) {
             return;
         }
         ReplicaKey replica = new ReplicaKey(request.group(), request.id());
@@ -189,7 +204,11 @@ final class RequestHandler {
             ReplicaKey recorded = new ReplicaKey(accepted.result().group().key(), request.id());
             noteRegistered(request, recorded, accepted.result());
         }
-        conclude("register", decision, answer, registered -> RoleViews.of(registered.group(), liveness));
+        conclude(
+                "register",
+                admissions.withBinding(decision, request.group(), request.id(), request.address(), origin),
+                answer,
+                registered -> RoleViews.of(registered.group(), liveness));
     }
 
     private void noteRegistered(Register request, ReplicaKey key, RegisterBroker.Registered registered) {
@@ -220,12 +239,17 @@ final class RequestHandler {
     }
 
     void brokerEnded(ControllerService.BrokerEnded ended, Consumer<Reply<AssessedView>> answer) {
-        endedBrokers.answer(ended, answer);
+        if (!isForeign("brokerEnded", ended.group(), ended.id(), ended.origin(), answer)) {
+            endedBrokers.answer(ended, answer);
+        }
     }
 
     void brokerStarting(
             ControllerService.BrokerStarting starting, Consumer<Reply<ControllerService.BrokerStarting>> answer) {
-        agents.starting().take(starting.group(), starting.report(), clock.nowMs());
+        // The broker ignores the answer, and is told the remedy when it registers.
+        if (admissions.mayReportStart(starting.group(), starting.report().getAddress(), starting.origin())) {
+            agents.starting().take(starting.group(), starting.report(), clock.nowMs());
+        }
         answer.accept(new Reply.Done<>(starting));
     }
 
@@ -236,7 +260,40 @@ final class RequestHandler {
 
     void electMaster(ControllerService.ElectMaster request, Consumer<Reply<Elected>> answer) {
         resolve("electMaster", request.group(), answer)
+                .filter(group -> mayAskForElection(group.key(), request, answer))
                 .ifPresent(group -> electionRequests.elect(group, request, answer));
+    }
+
+    /** A broker asks in its own name. Any other request for an election is an operator's. */
+    private boolean mayAskForElection(
+            GroupKey key, ControllerService.ElectMaster request, Consumer<Reply<Elected>> answer) {
+        Origin origin = request.group().connection().origin();
+        if (request.requester().isPresent() && !request.designate()) {
+            return !isForeign("electMaster", key, request.requester().get(), origin, answer);
+        }
+        if (!admissions.isRestricted(key, origin)) {
+            return true;
+        }
+        refuse(
+                "electMaster",
+                answer,
+                Refusal.HOST_NOT_ADMITTED,
+                "host " + origin.host()
+                        + " may ask for an election only in the name of its own replica; run the command"
+                        + " on a controller's machine, or add " + origin.host() + " to the controllers' trustedHosts");
+        return false;
+    }
+
+    void admitHost(ControllerService.AdmitHost request, Consumer<Reply<Long>> answer) {
+        resolve("admitHost", request.group(), answer)
+                .ifPresent(group -> conclude(
+                        "admitHost",
+                        admissions.admit(
+                                group,
+                                request.host(),
+                                request.group().connection().origin()),
+                        answer,
+                        Function.identity()));
     }
 
     void switchOver(ControllerService.SwitchOver request, Consumer<Reply<Elected>> answer) {
@@ -301,7 +358,10 @@ final class RequestHandler {
     }
 
     void locateAgent(ControllerService.ReplicaRef replica, Consumer<Reply<ConnectionId>> answer) {
+        Origin origin = replica.group().connection().origin();
         resolve("locateAgent", replica.group(), answer)
+                .filter(group ->
+                        !isForeign("locateAgent", group.key(), replica.sender().orElse(replica.id()), origin, answer))
                 .ifPresent(group -> conclude("locateAgent", agentOf(group, replica.id()), answer, ConnectionId::new));
     }
 
@@ -356,7 +416,9 @@ final class RequestHandler {
                     "a SyncStateSet of " + request.newSet().size() + " replicas; at most " + Limits.MAX_IDS);
             return;
         }
+        Origin origin = request.group().connection().origin();
         resolve("alterSyncStateSet", request.group(), answer)
+                .filter(group -> !isForeign("alterSyncStateSet", group.key(), request.master(), origin, answer))
                 .ifPresent(group -> syncStateSets.alter(group, request, answer));
     }
 
@@ -506,6 +568,16 @@ final class RequestHandler {
             log.append(
                     ChangePhase.withConsequences(log.speculative(), accepted.records(), clock.wallMs()), answer, reply);
         }
+    }
+
+    /** Refuses a request whose sender may not speak for this replica. */
+    private <T> boolean isForeign(String useCase, GroupKey key, BrokerId id, Origin origin, Consumer<Reply<T>> answer) {
+        return isRejected(useCase, admissions.check(key, id, origin), answer);
+    }
+
+    private <T> boolean isRejected(String useCase, Optional<String> rejection, Consumer<Reply<T>> answer) {
+        rejection.ifPresent(why -> refuse(useCase, answer, Refusal.HOST_NOT_ADMITTED, why));
+        return rejection.isPresent();
     }
 
     private <T> boolean isBadGroup(String useCase, GroupKey key, Consumer<Reply<T>> answer) {

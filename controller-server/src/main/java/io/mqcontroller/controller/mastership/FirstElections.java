@@ -4,6 +4,7 @@ import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.controller.decide.ConvertedGroup;
 import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
+import io.mqcontroller.controller.liveness.WaitingHost;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.LivenessView;
@@ -90,8 +91,20 @@ public final class FirstElections {
                 : new ConvertedGroup(group, liveness.view(group.key(), clock.nowMs())).missingMaster();
     }
 
+    /** After a restore, a replica that was added or moved since the snapshot waits for admission, and may have the newest log. */
+    private Optional<WaitingHost> awaitedHost(BrokerGroup group) {
+        return UnknownReplicas.isAdopted(group)
+                ? liveness.waiting().withStoreOf(group.key(), clock.nowMs())
+                : Optional.empty();
+    }
+
     /** When a requested election may be held; in the past if it need not wait. */
     private long dueMs(BrokerGroup group, GroupSoftState state) {
+        if (awaitedHost(group).isPresent()) {
+            // The wait for newer data begins again when that broker has been admitted.
+            state.firstElectionSinceMs = clock.nowMs();
+            return clock.nowMs() + WAIT_MS;
+        }
         if (awaitedMaster(group).isPresent()) {
             begin(group, state);
             return UNLIMITED;
@@ -150,6 +163,11 @@ public final class FirstElections {
         String start = "the first election of " + group.key() + " waits ";
         String logs = known.isEmpty() ? "" : " (" + known + ")";
         String command = "mqctl group elect " + group.key() + " --to ID";
+        Optional<WaitingHost> host = awaitedHost(group);
+        if (host.isPresent()) {
+            return start + "for the broker at " + host.get().host() + ", which is not admitted and may have newer data"
+                    + logs + "; run " + host.get().command() + ", or to decide without it: " + command;
+        }
         if (dueMs == UNLIMITED) {
             return start + "for the old master " + awaitedMaster(group).orElseThrow()
                     + ", because its former slaves may lack acknowledged messages" + logs

@@ -17,10 +17,15 @@ public final class RoleViews {
         SortedMap<BrokerId, Boolean> alive = new TreeMap<>();
         SortedMap<BrokerId, String> haAddresses = new TreeMap<>();
         SortedMap<BrokerId, PeerProfile> profiles = new TreeMap<>();
+        SortedMap<BrokerId, String> heardFrom = new TreeMap<>();
         for (BrokerId id : group.replicas().keySet()) {
             alive.put(id, liveness.isAlive(group.key(), id));
             ReplicaKey key = new ReplicaKey(group.key(), id);
             profiles.put(id, liveness.profileOf(key));
+            String source = liveness.sourceOf(key);
+            if (!source.isEmpty()) {
+                heardFrom.put(id, source);
+            }
             String haAddress = liveness.haAddressOf(key);
             if (!haAddress.isEmpty()) {
                 haAddresses.put(id, haAddress);
@@ -28,6 +33,6 @@ public final class RoleViews {
         }
         boolean masterAlive =
                 group.master().isPresent() && alive.getOrDefault(group.master().get(), false);
-        return new RoleView(group, masterAlive, alive, haAddresses, liveness.zonesOf(group), profiles);
+        return new RoleView(group, masterAlive, alive, haAddresses, liveness.zonesOf(group), profiles, heardFrom);
     }
 }

@@ -53,6 +53,8 @@ public final class DecisionLog {
     /** Whether the proposals fail because the disks are full, which waiting does not change. */
     private boolean diskFull;
 
+    private long diskFullFailures;
+
     /** Whether a proposal ended with an unknown result: leadership is ending, and the records may still be committed. */
     private boolean ending;
 
@@ -146,6 +148,11 @@ public final class DecisionLog {
      */
     public boolean mendForReads() {
         return diskFull && mend();
+    }
+
+    /** Number of proposals that have failed because the disks were full. */
+    public long diskFullFailures() {
+        return diskFullFailures;
     }
 
     /** Number of uncommitted proposals. */
@@ -267,6 +274,7 @@ public final class DecisionLog {
         }
         breakOff();
         diskFull = isDiskFull(result);
+        diskFullFailures += diskFull ? 1 : 0;
         if (result instanceof ProposalResult.Unknown) {
             ending = true;
             batch.replies.forEach(reply -> reply.leadershipLost(Optional.empty()));

@@ -2,6 +2,8 @@ package io.mqcontroller.controller.replication;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.mqcontroller.controller.state.AckRule;
+import io.mqcontroller.controller.state.Admission;
+import io.mqcontroller.controller.state.Binding;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.controller.state.ElectionReason;
@@ -22,7 +24,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Codec for batches of decisions in the log; see {@code metadata_record.proto}. */
@@ -128,6 +132,15 @@ public final class RecordCodec {
             case MetadataRecord.LifecycleChanged r -> builder.setLifecycleChanged(encode(r.group(), r.lifecycle()));
             case MetadataRecord.MinimumChanged r ->
                 builder.getMinimumChangedBuilder().setGroup(encode(r.group())).setMinimum(r.minimum());
+            case MetadataRecord.AdmissionsBegan r ->
+                builder.getAdmissionsBeganBuilder().setWallMs(r.wallMs());
+            case MetadataRecord.AdmissionChanged r ->
+                builder.getAdmissionChangedBuilder().setGroup(encode(r.group())).setAdmission(encode(r.admission()));
+            case MetadataRecord.ReplicaBound r ->
+                builder.getReplicaBoundBuilder()
+                        .setGroup(encode(r.group()))
+                        .setBrokerId(r.id().value())
+                        .setBinding(encode(r.binding()));
             case MetadataRecord.MasterLeaseChanged r ->
                 builder.getMasterLeaseChangedBuilder().setLeaseMs(r.leaseMs());
         }
@@ -224,6 +237,17 @@ public final class RecordCodec {
             case MINIMUM_CHANGED:
                 var minimum = record.getMinimumChanged();
                 return new MetadataRecord.MinimumChanged(decode(minimum.getGroup()), minimum.getMinimum());
+            case ADMISSIONS_BEGAN:
+                return new MetadataRecord.AdmissionsBegan(
+                        record.getAdmissionsBegan().getWallMs());
+            case ADMISSION_CHANGED:
+                var admission = record.getAdmissionChanged();
+                return new MetadataRecord.AdmissionChanged(
+                        decode(admission.getGroup()), decode(admission.getAdmission()));
+            case REPLICA_BOUND:
+                var bound = record.getReplicaBound();
+                return new MetadataRecord.ReplicaBound(
+                        decode(bound.getGroup()), new BrokerId(bound.getBrokerId()), decode(bound.getBinding()));
             case MASTER_LEASE_CHANGED:
                 return new MetadataRecord.MasterLeaseChanged(
                         record.getMasterLeaseChanged().getLeaseMs());
@@ -277,6 +301,35 @@ public final class RecordCodec {
                 decode(r.getGroup()),
                 new Lifecycle(
                         Lifecycle.Phase.valueOf(r.getPhase()), r.getSinceWallMs(), r.getBy(), r.getFirstBrokerId()));
+    }
+
+    static io.mqcontroller.proto.metadata.Admission encode(Admission admission) {
+        var builder =
+                io.mqcontroller.proto.metadata.Admission.newBuilder().setOpenUntilWallMs(admission.openUntilWallMs());
+        admission
+                .hosts()
+                .forEach((host, untilWallMs) ->
+                        builder.addHostsBuilder().setHost(host).setUntilWallMs(untilWallMs));
+        return builder.build();
+    }
+
+    static Admission decode(io.mqcontroller.proto.metadata.Admission admission) {
+        SortedMap<String, Long> hosts = new TreeMap<>();
+        admission.getHostsList().forEach(admitted -> hosts.put(admitted.getHost(), admitted.getUntilWallMs()));
+        return admission.getOpenUntilWallMs() == 0 && hosts.isEmpty()
+                ? Admission.CLOSED
+                : new Admission(admission.getOpenUntilWallMs(), hosts);
+    }
+
+    static io.mqcontroller.proto.metadata.Binding encode(Binding binding) {
+        return io.mqcontroller.proto.metadata.Binding.newBuilder()
+                .addAllHosts(binding.hosts())
+                .setSecretHash(binding.secretHash())
+                .build();
+    }
+
+    static Binding decode(io.mqcontroller.proto.metadata.Binding binding) {
+        return new Binding(binding.getHostsList(), binding.getSecretHash());
     }
 
     static Pause encode(ElectionPause pause) {

@@ -2,6 +2,8 @@ package io.mqcontroller.controller.replication;
 
 import com.google.protobuf.MessageLite;
 import io.mqcontroller.controller.state.AckRule;
+import io.mqcontroller.controller.state.Admission;
+import io.mqcontroller.controller.state.Binding;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ClusterMetadata;
@@ -66,6 +68,7 @@ public final class SnapshotCodec {
                 .setGroups(state.metadata().groups().size())
                 .setTombstones(state.metadata().tombstones().size())
                 .setLifecycles(state.metadata().lifecycles().size())
+                .setAdmissionsSinceWallMs(state.metadata().admissionsSinceWallMs())
                 .setMasterLeaseMs(hasItsOwnLease(state) ? state.metadata().masterLeaseMs() : 0)
                 .build()
                 .writeDelimitedTo(buffered);
@@ -120,7 +123,8 @@ public final class SnapshotCodec {
                         tombstones,
                         leaseOf(header),
                         header.hasPause() ? Optional.of(RecordCodec.decode(header.getPause(), true)) : Optional.empty(),
-                        lifecycles),
+                        lifecycles,
+                        header.getAdmissionsSinceWallMs()),
                 header.getDecidedTerm(),
                 header.getSequence());
     }
@@ -135,7 +139,7 @@ public final class SnapshotCodec {
 
     /** The oldest format that can hold the whole state, so that older versions can go on reading snapshots. */
     private static int formatOf(ReplicatedState state) {
-        if (hasAnyGroup(state, group -> group.minimum() > 1)) {
+        if (state.metadata().admissionsSinceWallMs() != 0 || hasAnyGroup(state, group -> group.minimum() > 1)) {
             return FORMAT;
         }
         if (state.metadata().lifecycles().size() > 0) {
@@ -195,6 +199,9 @@ public final class SnapshotCodec {
                 .setMinimum(group.minimum() > 1 ? group.minimum() : 0);
         group.promotion().map(RecordCodec::encode).ifPresent(builder::setPromotion);
         group.pause().map(RecordCodec::encode).ifPresent(builder::setPause);
+        if (!group.admission().equals(Admission.CLOSED)) {
+            builder.setAdmission(RecordCodec.encode(group.admission()));
+        }
         builder.addAllLosses(LossCodec.encodeAll(group.losses()));
         group.replicas().values().forEach(replica -> builder.addReplicas(encode(replica)));
         return builder.build();
@@ -210,6 +217,9 @@ public final class SnapshotCodec {
                 .setDrainedAtWallMs(replica.drainedAtWallMs())
                 .setParted(replica.partedAt().isPresent())
                 .setPartedAt(replica.partedAt().orElse(0));
+        if (!replica.binding().equals(Binding.NONE)) {
+            builder.setBinding(RecordCodec.encode(replica.binding()));
+        }
         if (!replica.mark().equals(LogMark.NONE)) {
             builder.setMark(RecordCodec.encode(replica.mark()));
         }
@@ -239,7 +249,8 @@ public final class SnapshotCodec {
                             replica.getDrained(),
                             replica.getParted() ? OptionalLong.of(replica.getPartedAt()) : OptionalLong.empty(),
                             replica.hasMark() ? RecordCodec.decode(replica.getMark()) : LogMark.NONE,
-                            replica.getDrainedAtWallMs()));
+                            replica.getDrainedAtWallMs(),
+                            replica.hasBinding() ? RecordCodec.decode(replica.getBinding()) : Binding.NONE));
         }
         return new BrokerGroup(
                 RecordCodec.decode(group.getKey()),
@@ -253,6 +264,7 @@ public final class SnapshotCodec {
                 group.hasPromotion() ? Optional.of(RecordCodec.decode(group.getPromotion())) : Optional.empty(),
                 LossCodec.decodeAll(group.getLossesList()),
                 group.hasPause() ? Optional.of(RecordCodec.decode(group.getPause(), false)) : Optional.empty(),
-                Math.max(1, group.getMinimum()));
+                Math.max(1, group.getMinimum()),
+                RecordCodec.decode(group.getAdmission()));
     }
 }

@@ -2,6 +2,7 @@ package io.mqcontroller.controller.reports;
 
 import io.mqcontroller.controller.api.Flapping;
 import io.mqcontroller.controller.api.SlaveLag;
+import io.mqcontroller.controller.liveness.WaitingHost;
 import io.mqcontroller.controller.replication.LossCodec;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ElectionPause;
@@ -68,6 +69,16 @@ public final class StateMessages {
                 .setUntilWallMs(pause.untilWallMs())
                 .setBy(pause.by())
                 .setReason(pause.reason())
+                .build();
+    }
+
+    public static io.mqcontroller.proto.controller.WaitingHost of(WaitingHost waiting) {
+        return io.mqcontroller.proto.controller.WaitingHost.newBuilder()
+                .setGroup(of(waiting.group()))
+                .setHost(waiting.host())
+                .setBrokerId(id(waiting.replica()))
+                .setSinceWallMs(waiting.sinceWallMs())
+                .setCommand(waiting.command())
                 .build();
     }
 

@@ -78,7 +78,8 @@ public final class ViewBuilder {
                 withAgent,
                 mixed,
                 agentsView,
-                problems.find(metadata, suspects, nowMs));
+                problems.find(metadata, suspects, nowMs),
+                liveness.waiting().all(nowMs));
     }
 
     private void add(BrokerGroup group) {

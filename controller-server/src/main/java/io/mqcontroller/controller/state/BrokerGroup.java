@@ -34,6 +34,7 @@ import java.util.TreeMap;
  * @param losses open ones, and resolved ones whose files still exist; the oldest first
  * @param pause of this group alone; see {@link ClusterMetadata#pauseOf}
  * @param minimum the {@code minInSyncReplicas} of its brokers that have no value of their own
+ * @param admission which unknown hosts may join it
  */
 public record BrokerGroup(
         GroupKey key,
@@ -47,7 +48,8 @@ public record BrokerGroup(
         Optional<Promotion> promotion,
         List<MessageLoss> losses,
         Optional<ElectionPause> pause,
-        int minimum) {
+        int minimum,
+        Admission admission) {
     public BrokerGroup {
         Objects.requireNonNull(key, "key");
         Objects.requireNonNull(master, "master");
@@ -55,11 +57,12 @@ public record BrokerGroup(
         Objects.requireNonNull(weakestAckRule, "weakestAckRule");
         Objects.requireNonNull(promotion, "promotion");
         Objects.requireNonNull(pause, "pause");
+        Objects.requireNonNull(admission, "admission");
         losses = List.copyOf(losses);
         replicas = Collections.unmodifiableSortedMap(new TreeMap<>(replicas));
     }
 
-    /** A group without losses and without a pause, and with a minimum of one. */
+    /** A group without losses and without a pause, with a minimum of one, and closed to unknown hosts. */
     public BrokerGroup(
             GroupKey key,
             SortedMap<BrokerId, Replica> replicas,
@@ -82,7 +85,8 @@ public record BrokerGroup(
                 promotion,
                 List.of(),
                 Optional.empty(),
-                1);
+                1,
+                Admission.CLOSED);
     }
 
     public boolean hasOpenLoss() {
@@ -136,7 +140,8 @@ public record BrokerGroup(
                 promotion,
                 losses,
                 pause,
-                minimum);
+                minimum,
+                admission);
     }
 
     BrokerGroup replay(MetadataRecord.ReplicaRegistered r) {
@@ -169,7 +174,8 @@ public record BrokerGroup(
                 Optional.empty(),
                 losses,
                 pause,
-                minimum);
+                minimum,
+                admission);
     }
 
     /** The group after this record; assigns, decides nothing. */
@@ -186,7 +192,8 @@ public record BrokerGroup(
                 Optional.empty(),
                 losses,
                 pause,
-                minimum);
+                minimum,
+                admission);
     }
 
     BrokerGroup replay(MetadataRecord.ReplicasRemoved r) {
@@ -217,7 +224,29 @@ public record BrokerGroup(
                 promotion,
                 losses,
                 pause,
-                r.minimum());
+                r.minimum(),
+                admission);
+    }
+
+    BrokerGroup replay(MetadataRecord.AdmissionChanged r) {
+        return new BrokerGroup(
+                key,
+                replicas,
+                nextBrokerId,
+                everElected,
+                master,
+                masterEpoch,
+                syncStateSet,
+                weakestAckRule,
+                promotion,
+                losses,
+                pause,
+                minimum,
+                r.admission());
+    }
+
+    BrokerGroup replay(MetadataRecord.ReplicaBound r) {
+        return with(replicas.get(r.id()).bound(r.binding()));
     }
 
     BrokerGroup with(List<MessageLoss> newLosses, Optional<ElectionPause> newPause) {
@@ -233,7 +262,8 @@ public record BrokerGroup(
                 promotion,
                 newLosses,
                 newPause,
-                minimum);
+                minimum,
+                admission);
     }
 
     private BrokerGroup with(Replica changed) {
@@ -253,7 +283,8 @@ public record BrokerGroup(
                 newPromotion,
                 losses,
                 pause,
-                minimum);
+                minimum,
+                admission);
     }
 
     /** Clears {@link Replica#partedAt} of members of the set: they have the master's log. */

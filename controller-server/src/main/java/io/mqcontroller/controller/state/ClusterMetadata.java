@@ -14,13 +14,15 @@ import java.util.TreeMap;
  *     #INITIAL_MASTER_LEASE_MS}
  * @param pause of all groups
  * @param lifecycles all but {@link Lifecycle#SERVING}
+ * @param admissionsSinceWallMs since when the hosts of replicas are recorded; 0: they are not yet
  */
 public record ClusterMetadata(
         PersistentSortedMap<GroupKey, BrokerGroup> groups,
         PersistentSortedMap<GroupKey, Tombstone> tombstones,
         long masterLeaseMs,
         Optional<ElectionPause> pause,
-        PersistentSortedMap<GroupKey, Lifecycle> lifecycles) {
+        PersistentSortedMap<GroupKey, Lifecycle> lifecycles,
+        long admissionsSinceWallMs) {
     /** Length of leases if the log has no record about it; must never change. */
     public static final long INITIAL_MASTER_LEASE_MS = 2_000;
 
@@ -32,12 +34,12 @@ public record ClusterMetadata(
         Objects.requireNonNull(tombstones, "tombstones");
     }
 
-    /** Metadata without a pause of all groups, and without lifecycles. */
+    /** Metadata without a pause of all groups, without lifecycles, and without admissions. */
     public ClusterMetadata(
             PersistentSortedMap<GroupKey, BrokerGroup> groups,
             PersistentSortedMap<GroupKey, Tombstone> tombstones,
             long masterLeaseMs) {
-        this(groups, tombstones, masterLeaseMs, Optional.empty(), PersistentSortedMap.empty());
+        this(groups, tombstones, masterLeaseMs, Optional.empty(), PersistentSortedMap.empty(), 0);
     }
 
     /** The pause of this group or of all groups, whichever ends later. */
@@ -92,11 +94,15 @@ public record ClusterMetadata(
                         tombstones.with(removed.group(), removed.tombstone()),
                         masterLeaseMs,
                         pause,
-                        lifecycles);
+                        lifecycles,
+                        admissionsSinceWallMs);
             case MetadataRecord.MasterLeaseChanged changed ->
-                new ClusterMetadata(groups, tombstones, changed.leaseMs(), pause, lifecycles);
+                new ClusterMetadata(groups, tombstones, changed.leaseMs(), pause, lifecycles, admissionsSinceWallMs);
             case MetadataRecord.GlobalPauseChanged changed ->
-                new ClusterMetadata(groups, tombstones, masterLeaseMs, changed.pause(), lifecycles);
+                new ClusterMetadata(
+                        groups, tombstones, masterLeaseMs, changed.pause(), lifecycles, admissionsSinceWallMs);
+            case MetadataRecord.AdmissionsBegan began ->
+                new ClusterMetadata(groups, tombstones, masterLeaseMs, pause, lifecycles, began.wallMs());
             case MetadataRecord.LifecycleChanged changed -> withLifecycle(changed.group(), changed.lifecycle());
             case MetadataRecord.OfGroup ofGroup -> withChanged(ofGroup);
         };
@@ -108,7 +114,8 @@ public record ClusterMetadata(
                 tombstones,
                 masterLeaseMs,
                 pause,
-                lifecycle.equals(Lifecycle.SERVING) ? lifecycles.without(key) : lifecycles.with(key, lifecycle));
+                lifecycle.equals(Lifecycle.SERVING) ? lifecycles.without(key) : lifecycles.with(key, lifecycle),
+                admissionsSinceWallMs);
     }
 
     private ClusterMetadata withChanged(MetadataRecord.OfGroup record) {
@@ -117,7 +124,12 @@ public record ClusterMetadata(
             throw new IllegalStateException("record of a group that does not exist: " + record);
         }
         return new ClusterMetadata(
-                groups.with(record.group(), changed(group, record)), tombstones, masterLeaseMs, pause, lifecycles);
+                groups.with(record.group(), changed(group, record)),
+                tombstones,
+                masterLeaseMs,
+                pause,
+                lifecycles,
+                admissionsSinceWallMs);
     }
 
     /** The state after all of these, in order. */
@@ -145,7 +157,8 @@ public record ClusterMetadata(
                 tombstones.without(created.group()),
                 masterLeaseMs,
                 pause,
-                lifecycles);
+                lifecycles,
+                admissionsSinceWallMs);
     }
 
     private static BrokerGroup changed(BrokerGroup group, MetadataRecord.OfGroup record) {
@@ -162,6 +175,8 @@ public record ClusterMetadata(
             case MetadataRecord.LossesChanged changed -> group.with(changed.losses(), group.pause());
             case MetadataRecord.PauseChanged changed -> group.with(group.losses(), changed.pause());
             case MetadataRecord.MinimumChanged changed -> group.replay(changed);
+            case MetadataRecord.AdmissionChanged changed -> group.replay(changed);
+            case MetadataRecord.ReplicaBound bound -> group.replay(bound);
             case MetadataRecord.CauseNoted _ -> group;
             case MetadataRecord.WeakestAckRuleChanged changed -> group.replay(changed);
             case MetadataRecord.GroupCreated _, MetadataRecord.GroupRemoved _, MetadataRecord.LifecycleChanged _ ->

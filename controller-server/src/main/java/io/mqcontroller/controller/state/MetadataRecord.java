@@ -185,6 +185,15 @@ public sealed interface MetadataRecord {
         }
     }
 
+    /** Sets {@link ClusterMetadata#admissionsSinceWallMs}. Of version 9, and the first of the three records about admissions. */
+    record AdmissionsBegan(long wallMs) implements MetadataRecord {}
+
+    /** Sets {@link BrokerGroup#admission}. */
+    record AdmissionChanged(GroupKey group, Admission admission) implements OfGroup {}
+
+    /** Sets {@link Replica#binding}. */
+    record ReplicaBound(GroupKey group, BrokerId id, Binding binding) implements OfGroup {}
+
     /** Removes replicas. Earlier records took the role of master from them, and removed them from the SyncStateSet. */
     record ReplicasRemoved(GroupKey group, SortedSet<BrokerId> ids) implements OfGroup {
         public ReplicasRemoved {

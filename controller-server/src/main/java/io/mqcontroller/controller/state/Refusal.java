@@ -26,5 +26,7 @@ public enum Refusal {
     SWITCH_OVER_REFUSED,
     /** An operator's request is not possible in the current state. */
     PRECONDITION_FAILED,
+    /** In protected mode, the sender's host may not speak for this replica or join this group. */
+    HOST_NOT_ADMITTED,
     OVERLOADED
 }

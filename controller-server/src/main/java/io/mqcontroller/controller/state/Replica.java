@@ -16,6 +16,7 @@ import java.util.OptionalLong;
  *     did not have
  * @param mark what its commit log is known to have held
  * @param drainedAtWallMs when its drain began; 0 if it is not drained, or the time is not known
+ * @param binding from where its broker may speak for it
  */
 public record Replica(
         BrokerId id,
@@ -25,13 +26,28 @@ public record Replica(
         boolean drained,
         OptionalLong partedAt,
         LogMark mark,
-        long drainedAtWallMs) {
+        long drainedAtWallMs,
+        Binding binding) {
     public Replica {
         Objects.requireNonNull(id, "id");
         Objects.requireNonNull(address, "address");
         Objects.requireNonNull(registerCheckCode, "registerCheckCode");
         Objects.requireNonNull(partedAt, "partedAt");
         Objects.requireNonNull(mark, "mark");
+        Objects.requireNonNull(binding, "binding");
+    }
+
+    /** A replica without a binding. */
+    public Replica(
+            BrokerId id,
+            String address,
+            String registerCheckCode,
+            boolean agent,
+            boolean drained,
+            OptionalLong partedAt,
+            LogMark mark,
+            long drainedAtWallMs) {
+        this(id, address, registerCheckCode, agent, drained, partedAt, mark, drainedAtWallMs, Binding.NONE);
     }
 
     /** The host part of its address. */
@@ -40,24 +56,30 @@ public record Replica(
     }
 
     Replica drained(boolean isDrained, long atWallMs) {
-        return new Replica(id, address, registerCheckCode, agent, isDrained, partedAt, mark, atWallMs);
+        return new Replica(id, address, registerCheckCode, agent, isDrained, partedAt, mark, atWallMs, binding);
     }
 
     Replica partedAt(OptionalLong offset) {
-        return new Replica(id, address, registerCheckCode, agent, drained, offset, mark, drainedAtWallMs);
+        return new Replica(id, address, registerCheckCode, agent, drained, offset, mark, drainedAtWallMs, binding);
     }
 
     Replica marked(LogMark newMark) {
-        return new Replica(id, address, registerCheckCode, agent, drained, partedAt, newMark, drainedAtWallMs);
+        return new Replica(id, address, registerCheckCode, agent, drained, partedAt, newMark, drainedAtWallMs, binding);
+    }
+
+    Replica bound(Binding newBinding) {
+        return new Replica(id, address, registerCheckCode, agent, drained, partedAt, mark, drainedAtWallMs, newBinding);
     }
 
     /** This replica after a registration. */
     public Replica registered(String newAddress, boolean byAgent) {
-        return new Replica(id, newAddress, registerCheckCode, byAgent, drained, partedAt, mark, drainedAtWallMs);
+        return new Replica(
+                id, newAddress, registerCheckCode, byAgent, drained, partedAt, mark, drainedAtWallMs, binding);
     }
 
     /** This replica as controllers know it that did not assign its id. */
     public Replica adopted() {
-        return new Replica(id, address, "", agent, drained, OptionalLong.empty(), LogMark.NONE, drainedAtWallMs);
+        return new Replica(
+                id, address, "", agent, drained, OptionalLong.empty(), LogMark.NONE, drainedAtWallMs, binding);
     }
 }

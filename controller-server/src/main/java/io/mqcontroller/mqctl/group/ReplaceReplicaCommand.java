@@ -118,7 +118,8 @@ public final class ReplaceReplicaCommand extends SessionCommand {
     private Optional<String> hindrance(GroupDetails group) {
         Optional<ReplicaDetails> fresh = Groups.findReplica(group, replacement);
         if (fresh.isEmpty()) {
-            return Optional.of("replica " + replacement + " has not registered yet");
+            return Optional.of("replica " + replacement
+                    + " has not registered yet; \"mqctl status\" shows whether its host waits for admission");
         } else if (!fresh.get().getAlive()) {
             return Optional.of("replica " + replacement + " is not alive");
         } else if (!group.getSyncStateSetList().contains(replacement)) {

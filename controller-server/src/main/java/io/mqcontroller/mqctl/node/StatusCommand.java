@@ -2,6 +2,7 @@ package io.mqcontroller.mqctl.node;
 
 import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.group.GroupOverview;
+import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.node.ClusterStatus.Node;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Cell.Tone;
@@ -14,6 +15,7 @@ import io.mqcontroller.proto.controller.GroupProblems;
 import io.mqcontroller.proto.controller.MemberPart;
 import io.mqcontroller.proto.controller.NodeRole;
 import io.mqcontroller.proto.controller.NodeStatusReply;
+import io.mqcontroller.proto.controller.WaitingHost;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.ExitCode;
@@ -44,7 +46,14 @@ public final class StatusCommand extends SessionCommand {
             .set("failedChecks", node -> CHECK.fields(node.getFailedChecksList()))
             .set("healthy", node -> node.getFailedChecksCount() == 0)
             .set("answers", node -> true)
-            .omit("controllerCluster", "problems", "wallMs", "pause");
+            .omit("controllerCluster", "problems", "wallMs", "pause", "waiting");
+
+    private static final JsonView<WaitingHost> WAITING = JsonView.of(WaitingHost.getDefaultInstance())
+            .group("group", WaitingHost::getGroup)
+            .nullUnless(waiting -> waiting.getBrokerId() != 0, "brokerId")
+            .time("sinceWallMs", "since");
+
+    private static final int MAX_WAITING_LINES = 10;
 
     @Override
     public Integer call() throws CallException {
@@ -76,6 +85,7 @@ public final class StatusCommand extends SessionCommand {
         Report report = new Report("Status");
         addProblems(report, cluster);
         incidents.forEach(report::line);
+        addWaiting(report, waitingIn(cluster));
         for (Node node : cluster.nodes()) {
             if (node.said().isPresent()) {
                 long lag = Math.max(0, cluster.commitIndex() - node.said().get().getAppliedIndex());
@@ -122,8 +132,27 @@ public final class StatusCommand extends SessionCommand {
                 .field(
                         "problems",
                         cluster.problems().map(Problems.SUMMARY::fields).orElse(null))
-                .field("pause", cluster.pause().map(Pauses.JSON::fields).orElse(null));
+                .field("pause", cluster.pause().map(Pauses.JSON::fields).orElse(null))
+                .field("waiting", WAITING.fields(waitingIn(cluster)));
         return report.table(table);
+    }
+
+    private static List<WaitingHost> waitingIn(ClusterStatus cluster) {
+        return cluster.leader().map(NodeStatusReply::getWaitingList).orElse(List.of());
+    }
+
+    private static void addWaiting(Report report, List<WaitingHost> waiting) {
+        for (WaitingHost one : waiting.subList(0, Math.min(waiting.size(), MAX_WAITING_LINES))) {
+            report.line(
+                    "Host " + one.getHost() + " waits for admission to " + Groups.name(one.getGroup()) + " as "
+                            + (one.getBrokerId() == 0 ? "a new replica" : "replica " + one.getBrokerId())
+                            + ", since " + Problems.since(one.getSinceWallMs()),
+                    Tone.WARNING);
+            report.line("If it is yours: " + one.getCommand());
+        }
+        if (waiting.size() > MAX_WAITING_LINES) {
+            report.line("All " + waiting.size() + " hosts that wait: mqctl status -o json");
+        }
     }
 
     /** What an operator must know first. */

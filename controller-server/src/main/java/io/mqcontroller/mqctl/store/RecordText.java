@@ -57,6 +57,17 @@ final class RecordText {
             case MetadataRecord.LifecycleChanged r ->
                 "phase: " + r.lifecycle().phase().code();
             case MetadataRecord.MinimumChanged r -> "an unset minInSyncReplicas is " + r.minimum();
+            case MetadataRecord.AdmissionsBegan _ -> "the hosts of replicas are recorded from now on";
+            case MetadataRecord.AdmissionChanged r ->
+                (r.admission().openUntilWallMs() == 0 ? "closed to unknown hosts" : "open for its first hour")
+                        + (r.admission().hosts().isEmpty()
+                                ? ""
+                                : ", admitted: "
+                                        + String.join(
+                                                ", ", r.admission().hosts().keySet()));
+            case MetadataRecord.ReplicaBound r ->
+                "replica " + r.id() + " connects from "
+                        + String.join(", ", r.binding().hosts());
             case MetadataRecord.CauseNoted r ->
                 "cause: " + r.cause().name().toLowerCase(Locale.ROOT).replace('_', ' ');
             case MetadataRecord.ReplicasRemoved r ->

@@ -21,6 +21,7 @@ import io.mqcontroller.proto.frame.FrameWriter;
 import io.mqcontroller.proto.frame.SecretProof;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.server.access.Caller;
+import io.mqcontroller.server.access.ConnectionOrigin;
 import io.mqcontroller.server.access.Right;
 import io.mqcontroller.server.messages.AgentAnswers;
 import io.mqcontroller.server.messages.AgentRequests;
@@ -62,6 +63,7 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
     /** Null before the hello. */
     private AgentRequests requests;
 
+    private ConnectionOrigin origin;
     private ClientHello hello;
     private ByteString challenge = ByteString.EMPTY;
     private Caller caller;
@@ -230,6 +232,7 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
                 .setSoftwareVersion(ClientText.cut(frame.getHello().getSoftwareVersion(), MAX_VERSION_CHARS))
                 .build();
         requests = router.requestsOf(id, hello, caller);
+        origin = new ConnectionOrigin(router.access(), caller, frame.getHello().getReplicaSecret());
         if (known) {
             admit();
         }
@@ -260,6 +263,7 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
             caller = caller.because("the user of this connection was removed or changed");
             requests = router.requestsOf(id, hello, caller);
         }
+        requests.setOrigin(origin.of(ClientRights.callerOf(frame, caller)));
         boolean permitted = router.serve(
                 frame,
                 requests,

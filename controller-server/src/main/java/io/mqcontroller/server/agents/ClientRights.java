@@ -101,6 +101,7 @@ final class ClientRights {
                     COMMIT_NOTHING,
                     DISMISS_LOSS,
                     ANNOUNCE,
+                    ADMIT_HOST,
                     PAUSE_ELECTIONS -> Right.OPERATE;
             case TRUNCATION ->
                 request.getTruncation().getRequest().getAction() == TruncationAction.TRUNCATION_ACTION_LIST

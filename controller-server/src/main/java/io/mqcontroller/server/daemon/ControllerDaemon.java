@@ -21,6 +21,8 @@ import io.mqcontroller.raft.node.RaftNode;
 import io.mqcontroller.raft.node.RememberedStores;
 import io.mqcontroller.raft.transport.EventLoops;
 import io.mqcontroller.raft.transport.NettyTransport;
+import io.mqcontroller.server.access.RecordedNames;
+import io.mqcontroller.server.access.TrustedHosts;
 import io.mqcontroller.server.agents.AgentConnections;
 import io.mqcontroller.server.agents.AgentProtocol;
 import io.mqcontroller.server.console.ConsoleSources;
@@ -219,6 +221,10 @@ final class ControllerDaemon implements AutoCloseable {
                 ready, drained, config.store(), loop, live, diagnostics(), problems, leader, agents, blockingCalls);
         rpc = Optional.of(openRpcPort(loop, membership, transport, members, inspector, actions, security));
         security.access().watch(() -> loop.view().metadata());
+        RecordedNames recordedNames =
+                new RecordedNames(() -> loop.view().metadata(), TrustedHosts.Resolver.SYSTEM, loop::hostsResolved);
+        stops.add(recordedNames::close);
+        recordedNames.start();
         security.watch(loops, status, loop::brokersWait);
         http = HttpPort.open(
                 config,

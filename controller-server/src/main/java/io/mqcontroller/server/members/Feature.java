@@ -22,7 +22,10 @@ public enum Feature {
             "the addition and the retirement of a group are recorded, and a retired group stays out"),
     GROUP_MINIMUM(
             ControllerCore.KNOWS_GROUP_MINIMUM,
-            "a group that has had three replicas in sync keeps its minInSyncReplicas of 2 across restarts");
+            "a group that has had three replicas in sync keeps its minInSyncReplicas of 2 across restarts"),
+    ADMISSIONS(
+            ControllerCore.KNOWS_ADMISSIONS,
+            "the hosts of replicas are recorded, and in protected mode an unknown host waits for admission");
 
     private final String capability;
     private final String meaning;
@@ -44,6 +47,6 @@ public enum Feature {
 
     /** What this version tells the other controllers that it knows. */
     public static List<String> capabilities() {
-        return Stream.of(values()).map(Feature::capability).toList();
+        return Stream.of(values()).map(Feature::capability).distinct().toList();
     }
 }

@@ -106,6 +106,7 @@ public final class AgentAnswers {
                     .setHaAddress(view.haAddresses().getOrDefault(replica.id(), ""))
                     .setAlive(view.alive().getOrDefault(replica.id(), false))
                     .setAgent(replica.agent())
+                    .addAllSourceHosts(view.sourceHostsOf(replica.id()))
                     .setZone(view.zones().getOrDefault(replica.id(), ""))
                     .setReplicationTls(
                             profile.tls().map(ReplicationTlsMode::text).orElse(""))

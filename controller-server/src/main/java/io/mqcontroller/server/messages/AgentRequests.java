@@ -2,6 +2,7 @@ package io.mqcontroller.server.messages;
 
 import io.mqcontroller.controller.api.AgentRole;
 import io.mqcontroller.controller.api.ConnectionId;
+import io.mqcontroller.controller.api.ControllerService.AdmitHost;
 import io.mqcontroller.controller.api.ControllerService.AgentHeartbeat;
 import io.mqcontroller.controller.api.ControllerService.AlterSyncStateSet;
 import io.mqcontroller.controller.api.ControllerService.ApplyBrokerId;
@@ -29,8 +30,11 @@ import io.mqcontroller.controller.state.ElectableOffer;
 import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Limits;
+import io.mqcontroller.controller.state.Origin;
 import io.mqcontroller.controller.state.SyncStateSet;
+import io.mqcontroller.proto.config.AddressRanges;
 import io.mqcontroller.proto.config.Addresses;
+import io.mqcontroller.proto.controller.AdmitHostRequest;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.AlterSyncStateSetRequest;
 import io.mqcontroller.proto.controller.ApplyBrokerIdRequest;
@@ -56,6 +60,7 @@ import io.mqcontroller.proto.controller.SwitchOverRequest;
 import io.mqcontroller.proto.controller.TruncationAction;
 import io.mqcontroller.proto.controller.TruncationRequest;
 import io.mqcontroller.raft.transport.HostPort;
+import io.mqcontroller.server.access.ConnectionOrigin;
 import io.mqcontroller.server.port.BadRequestException;
 import io.mqcontroller.wire.UnfitnessReader;
 import java.util.ArrayList;
@@ -74,12 +79,12 @@ public final class AgentRequests {
     private static final long MAX_SWITCH_OVER_LIMIT_MS = 60_000;
     private static final Pattern UNPRINTABLE = Pattern.compile("\\p{Cc}");
 
-    private final ConnectionId connection;
     private final boolean tool;
     private final String remote;
     private final int maxSlaves;
 
     private final StatusBounds statuses = new StatusBounds();
+    private ConnectionId connection;
 
     /**
      * @param tool whether an operator speaks, and not an agent
@@ -100,6 +105,11 @@ public final class AgentRequests {
                         .setHealth(ReplicaHealth.newBuilder().setSends(SendCounts.getDefaultInstance()))
                         .addSlaves(SlaveStatus.getDefaultInstance())
                         .build());
+    }
+
+    /** Sets the origin of the requests that are translated from now on. */
+    public void setOrigin(Origin origin) {
+        connection = connection.from(origin);
     }
 
     public boolean isTool() {
@@ -233,13 +243,14 @@ public final class AgentRequests {
                 atLeast(0, "master_epoch", request.getMasterEpoch()),
                 request.hasDownMs() && request.getDownMs() >= 0
                         ? OptionalLong.of(request.getDownMs())
-                        : OptionalLong.empty());
+                        : OptionalLong.empty(),
+                connection.origin());
     }
 
     public BrokerStarting brokerStarting(StartingBroker report) throws BadRequestException {
         GroupKey group = group(report.getGroup());
         address("address", report.getAddress());
-        return new BrokerStarting(group, StatusBounds.bound(report));
+        return new BrokerStarting(group, StatusBounds.bound(report), connection.origin());
     }
 
     public AlterSyncStateSet alterSyncStateSet(AlterSyncStateSetRequest request) throws BadRequestException {
@@ -345,6 +356,13 @@ public final class AgentRequests {
                 printable(request.getReason()));
     }
 
+    public AdmitHost admitHost(AdmitHostRequest request) throws BadRequestException {
+        String host = AddressRanges.literal(request.getHost())
+                .map(ConnectionOrigin::spell)
+                .orElseThrow(() -> new BadRequestException("host must be an IP address"));
+        return new AdmitHost(groupRef(request.getGroup()), host);
+    }
+
     public DismissLosses dismissLosses(DismissLossRequest request) throws BadRequestException {
         return new DismissLosses(
                 groupRef(request.getGroup()),
@@ -357,7 +375,10 @@ public final class AgentRequests {
     }
 
     public ReplicaRef successor(LostCallsRequest request) throws BadRequestException {
-        return new ReplicaRef(groupRef(request.getGroup()), id("successor", request.getSuccessor()));
+        return new ReplicaRef(
+                groupRef(request.getGroup()),
+                id("successor", request.getSuccessor()),
+                Optional.of(id("broker_id", request.getBrokerId())));
     }
 
     /** Whether the request leaves the truncated messages as they are. Only a resend and a rebuild have a dry run. */

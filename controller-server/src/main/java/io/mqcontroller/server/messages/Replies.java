@@ -53,6 +53,7 @@ public final class Replies {
             case BAD_SYNC_STATE_SET -> StatusCode.BAD_SYNC_STATE_SET;
             case NO_ELIGIBLE_REPLICA -> StatusCode.NO_ELIGIBLE_REPLICA;
             case SWITCH_OVER_REFUSED -> StatusCode.SWITCH_OVER_REFUSED;
+            case HOST_NOT_ADMITTED -> StatusCode.NO_PERMISSION;
             case OVERLOADED -> StatusCode.OVERLOADED;
         };
     }

@@ -8,6 +8,8 @@ import io.mqcontroller.controller.history.OperatorActions;
 import io.mqcontroller.controller.reports.StateMessages;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Lifecycle.Phase;
+import io.mqcontroller.proto.controller.AdmitHostReply;
+import io.mqcontroller.proto.controller.AdmitHostRequest;
 import io.mqcontroller.proto.controller.AnnounceReply;
 import io.mqcontroller.proto.controller.AnnounceRequest;
 import io.mqcontroller.proto.controller.CleanGroupReply;
@@ -135,6 +137,7 @@ public final class OperatorRequests {
                                         .setCommitNothing(CommitNothingReply.getDefaultInstance()))));
             case PAUSE_ELECTIONS -> pause(requests.pauseElections(request.getPauseElections()));
             case ANNOUNCE -> announce(request.getAnnounce(), requests);
+            case ADMIT_HOST -> admit(request.getAdmitHost(), requests);
             case DISMISS_LOSS -> dismiss(request.getDismissLoss(), requests);
             case TRUNCATION -> throw new IllegalArgumentException("a truncation request is relayed to an agent");
             case KIND_NOT_SET ->
@@ -219,6 +222,17 @@ public final class OperatorRequests {
                     paused.pause().map(StateMessages::of).ifPresent(message::setPause);
                     frame.setOperator(OperatorReply.newBuilder().setPauseElections(message));
                 }));
+    }
+
+    private CompletionStage<ServerFrame.Builder> admit(AdmitHostRequest request, AgentRequests requests)
+            throws BadRequestException {
+        ControllerService.AdmitHost wanted = requests.admitHost(request);
+        GroupKey group = requests.group(request.getGroup());
+        return actions.admitted(service.admitHost(wanted), group, wanted.host(), requests.remote())
+                .thenApply(reply -> Replies.of(
+                        reply,
+                        (frame, untilWallMs) -> frame.setOperator(OperatorReply.newBuilder()
+                                .setAdmitHost(AdmitHostReply.newBuilder().setUntilWallMs(untilWallMs)))));
     }
 
     private CompletionStage<ServerFrame.Builder> dismiss(DismissLossRequest request, AgentRequests requests)

@@ -107,6 +107,7 @@ final class OwnReports {
                 .setDiskFreeBytes(inspection.diskFreeBytes())
                 .setUptimeMs(inspection.uptimeMs());
         inspector.view().metadata().pause().map(StateMessages::of).ifPresent(reply::setPause);
+        inspector.view().waiting().stream().map(StateMessages::of).forEach(reply::addWaiting);
         reply.setWallMs(System.currentTimeMillis())
                 .setProblems(inspector.problems().get().summaryFor(httpSite()));
         inspection

@@ -5,6 +5,7 @@ import io.mqcontroller.controller.state.Limits;
 import io.mqcontroller.proto.config.GroupLimit;
 import io.mqcontroller.server.access.AccessControl;
 import io.mqcontroller.server.access.Caller;
+import io.mqcontroller.server.access.ConnectionOrigin;
 import io.mqcontroller.server.access.Right;
 import io.mqcontroller.server.port.ClientText;
 import io.mqcontroller.server.port.FrameHandler;
@@ -36,6 +37,7 @@ final class RemotingConnection implements FrameHandler<IncomingFrame> {
     private final AccessControl access;
     private final Caller ofConnection;
     private final CallerOfRequest callers;
+    private final ConnectionOrigin origin;
     private final BrokerRoutes routes;
     /** Of the request that is being served. */
     private Caller caller;
@@ -58,6 +60,7 @@ final class RemotingConnection implements FrameHandler<IncomingFrame> {
         this.access = access;
         this.routes = routes;
         callers = new CallerOfRequest(access, ofConnection);
+        origin = new ConnectionOrigin(access, ofConnection, "");
         caller = ofConnection;
         this.router = router;
         this.settings = settings;
@@ -100,10 +103,12 @@ final class RemotingConnection implements FrameHandler<IncomingFrame> {
     Optional<String> refusal(IncomingFrame frame) {
         caller = ofConnection;
         if (access.isFree(frame.code())) {
+            requests.setOrigin(origin.unchecked());
             return Optional.empty();
         }
         Right needed = RequestRights.of(frame);
         caller = callers.of(frame, needed);
+        requests.setOrigin(origin.of(caller));
         return access.refusal(
                 caller, needed, "request " + frame.code(), () -> speaker(frame), () -> CallerOfRequest.claimOf(frame));
     }

@@ -11,6 +11,7 @@ import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Limits;
+import io.mqcontroller.controller.state.Origin;
 import io.mqcontroller.controller.state.SyncStateSet;
 import io.mqcontroller.raft.transport.HostPort;
 import io.mqcontroller.server.port.BadRequestException;
@@ -28,14 +29,19 @@ final class Requests {
     private static final long NO_ID = -1;
     private static final long DEFAULT_HEARTBEAT_TIMEOUT_MS = 10_000;
 
-    private final ConnectionId connection;
     private final Optional<String> defaultCluster;
+    private ConnectionId connection;
     private GroupKey lastGroup = new GroupKey("", "");
 
     /** @param defaultCluster of requests that name none: the one to which the broker's certificate limits it */
     Requests(ConnectionId connection, Optional<String> defaultCluster) {
         this.defaultCluster = defaultCluster;
         this.connection = connection;
+    }
+
+    /** Sets the origin of the requests that are translated from now on. */
+    void setOrigin(Origin origin) {
+        connection = connection.from(origin);
     }
 
     /** Code 904. A broker that has nothing to tell leaves numbers out. */

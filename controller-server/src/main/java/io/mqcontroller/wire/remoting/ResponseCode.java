@@ -43,6 +43,7 @@ public final class ResponseCode {
             case NO_ELIGIBLE_REPLICA -> ELECT_MASTER_FAILED;
             case CLEAN_REFUSED, PRECONDITION_FAILED -> INVALID_CLEAN_BROKER_METADATA;
             case SWITCH_OVER_REFUSED -> ELECT_MASTER_FAILED;
+            case HOST_NOT_ADMITTED -> NO_PERMISSION;
             case OVERLOADED -> SYSTEM_BUSY;
         };
     }

@@ -9,6 +9,7 @@ import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Groups;
+import io.mqcontroller.controller.state.Origin;
 import io.mqcontroller.controller.state.ReplicaReport;
 import io.mqcontroller.proto.config.SettingValues;
 import io.mqcontroller.raft.core.NodeId;
@@ -48,7 +49,8 @@ class ReplicaLivenessTest {
                 "",
                 -1,
                 "",
-                Candidacy.UNKNOWN);
+                Candidacy.UNKNOWN,
+                Origin.INTERNAL);
     }
 
     private HeartbeatResult hear(ReplicaKey key, long connection, long atMs) {

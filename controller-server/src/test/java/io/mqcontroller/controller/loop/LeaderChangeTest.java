@@ -8,6 +8,7 @@ import io.mqcontroller.controller.liveness.HeartbeatReport;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.Fitness;
+import io.mqcontroller.controller.state.Origin;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -73,7 +74,8 @@ class LeaderChangeTest {
                 "",
                 1,
                 "",
-                Candidacy.UNKNOWN);
+                Candidacy.UNKNOWN,
+                Origin.INTERNAL);
         h.deliver(new ControllerEvent.Relayed(
                 CoreHarness.OTHER, RelayCodec.encode(new RelayCodec.Relay(List.of(report), closed), h.nowMs)));
     }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.controller.loop.CoreHarness.Broker;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
+import io.mqcontroller.controller.state.Origin;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -119,7 +120,8 @@ class RestartTest {
                                         "",
                                         -1,
                                         "",
-                                        Candidacy.UNKNOWN)),
+                                        Candidacy.UNKNOWN,
+                                        Origin.INTERNAL)),
                                 java.util.List.of()),
                         h.nowMs)
                 .toByteArray();

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.controller.loop.ControllerEvent;
 import io.mqcontroller.controller.loop.CoreHarness;
 import io.mqcontroller.controller.state.AckRule;
+import io.mqcontroller.controller.state.Admission;
+import io.mqcontroller.controller.state.Binding;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.controller.state.ElectionReason;
@@ -232,6 +234,33 @@ class RecordCodecTest {
     private static final DecidedBatch WITH_MINIMUM =
             new DecidedBatch(7, 2, List.of(new MetadataRecord.MinimumChanged(GROUP, 2)));
 
+    private static final DecidedBatch WITH_ADMISSIONS = new DecidedBatch(
+            7,
+            2,
+            List.of(
+                    new MetadataRecord.AdmissionsBegan(1_000),
+                    new MetadataRecord.AdmissionChanged(
+                            GROUP, Admission.ofNewGroup(2_000).with("10.0.0.9", 3_000)),
+                    new MetadataRecord.ReplicaBound(
+                            GROUP, new BrokerId(1), new Binding(List.of("10.0.0.2", "10.0.0.1"), "ab"))));
+
+    @Test
+    void bytesOfAdmissionsStayAsTheyWereFirstWritten() throws IOException {
+        ReplicatedState state = ReplicatedState.EMPTY
+                .replay(new DecidedBatch(7, 1, WITH_AGENTS.records()))
+                .replay(WITH_ADMISSIONS);
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        SnapshotCodec.write(state, out);
+        byte[] records = HexFormat.of().parseHex(golden("records-v9-admissions.hex"));
+        assertEquals(Bytes.wrap(records), RecordCodec.encode(WITH_ADMISSIONS));
+        assertEquals(WITH_ADMISSIONS, RecordCodec.decode(Bytes.wrap(records)));
+        String snapshot = golden("snapshot-v9-admissions.hex");
+        assertEquals(snapshot, HexFormat.of().formatHex(out.toByteArray()));
+        assertEquals(
+                state,
+                SnapshotCodec.read(new ByteArrayInputStream(HexFormat.of().parseHex(snapshot))));
+    }
+
     @Test
     void bytesOfAMinimumStayAsTheyWereFirstWritten() throws IOException {
         assertEquals(
@@ -425,12 +454,13 @@ class RecordCodecTest {
                         WITH_MARKS,
                         withLosses(),
                         WITH_LIFECYCLE,
-                        WITH_MINIMUM)
+                        WITH_MINIMUM,
+                        WITH_ADMISSIONS)
                 .flatMap(batch -> batch.records().stream())
                 .map(Object::getClass)
                 .collect(Collectors.toSet());
         List<Class<?>> kinds = kindsOf(MetadataRecord.class).toList();
-        assertEquals(19, kinds.size());
+        assertEquals(22, kinds.size());
         kinds.forEach(kind -> assertTrue(written.contains(kind), kind + " has no golden bytes"));
     }
 

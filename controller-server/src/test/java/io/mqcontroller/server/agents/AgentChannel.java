@@ -46,7 +46,7 @@ final class AgentChannel {
     final List<CloseReason> cuts = new ArrayList<>();
     final List<StatusCode> answered = new ArrayList<>();
     final List<Boolean> pushes = new ArrayList<>();
-    final EmbeddedChannel channel = new EmbeddedChannel();
+    final EmbeddedChannel channel;
     final AgentConnections connections;
     int open;
     int paused;
@@ -58,6 +58,11 @@ final class AgentChannel {
     }
 
     AgentChannel(AgentSettings settings) {
+        this(settings, AccessControl.open(), new EmbeddedChannel());
+    }
+
+    AgentChannel(AgentSettings settings, AccessControl access, EmbeddedChannel channel) {
+        this.channel = channel;
         AgentObserver observer = new Recorder();
         connections = new AgentConnections(observer);
         SortedMap<NodeId, String> addresses = new TreeMap<>();
@@ -71,7 +76,7 @@ final class AgentChannel {
                         new OperatorActions(SELF, AgentChannel::leading, history),
                         new ConnectionIds(),
                         connections,
-                        AccessControl.open(),
+                        access,
                         PortTls.NONE,
                         settings,
                         "1.2.3",

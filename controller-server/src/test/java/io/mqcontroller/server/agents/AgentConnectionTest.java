@@ -406,6 +406,7 @@ class AgentConnectionTest {
         String expected = switch (refusal) {
             case AMBIGUOUS_GROUP -> "BAD_REQUEST";
             case CLEAN_REFUSED -> "PRECONDITION_FAILED";
+            case HOST_NOT_ADMITTED -> "NO_PERMISSION";
             default -> refusal.name();
         };
         assertEquals(expected, answer.getStatus().getCode().name());

@@ -222,7 +222,8 @@ class AlarmRulesTest {
                 new GroupProblems(
                         0,
                         List.of(),
-                        List.of(new ReplicaProblem(slave.group(), new BrokerId(2), ReplicaProblem.Kind.UNFIT))));
+                        List.of(new ReplicaProblem(slave.group(), new BrokerId(2), ReplicaProblem.Kind.UNFIT))),
+                List.of());
         RaftStatus status = new RaftStatus(
                 SELF,
                 RoleName.LEADER,

@@ -143,7 +143,7 @@ class GroupProblemMetricsTest {
 
     private ControllerView view() {
         return new ControllerView(
-                metadata, leading, 1, Optional.empty(), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, agents, problems);
+                metadata, leading, 1, Optional.empty(), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, agents, problems, List.of());
     }
 
     /** The labels and values of a metric. */

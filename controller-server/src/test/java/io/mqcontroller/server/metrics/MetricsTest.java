@@ -189,7 +189,8 @@ class MetricsTest {
                         Optional.empty(),
                         List.of(),
                         List.of()),
-                GroupProblems.NONE);
+                GroupProblems.NONE,
+                List.of());
 
         String text = scrape();
         assertHas(text, "mqcontroller_leases_granted_total 1.0");
@@ -244,7 +245,8 @@ class MetricsTest {
                 0,
                 new AgentsView(
                         0, 0, 0, -1, 0, 0, -1, -1, List.of(slaves), List.of(), Optional.empty(), List.of(), List.of()),
-                GroupProblems.NONE);
+                GroupProblems.NONE,
+                List.of());
     }
 
     @Test
@@ -304,7 +306,8 @@ class MetricsTest {
                 5,
                 1,
                 AgentsView.NONE,
-                GroupProblems.NONE);
+                GroupProblems.NONE,
+                List.of());
 
         assertHas(scrape(), "mqcontroller_masters_missing 5.0");
         assertHas(scrape(), "mqcontroller_replicas_alive 7.0");

@@ -80,7 +80,8 @@ public final class FakeControllerService implements ControllerService {
         TreeMap<BrokerId, Boolean> alive = new TreeMap<>();
         alive.put(new BrokerId(1), masterAlive);
         alive.put(new BrokerId(2), false);
-        return new RoleView(group, masterAlive, alive, new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+        return new RoleView(
+                group, masterAlive, alive, new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
     }
 
     /** All of {@link #GROUP}, whose master is alive. */
@@ -185,6 +186,11 @@ public final class FakeControllerService implements ControllerService {
     @Override
     public CompletionStage<Reply<Paused>> pauseElections(PauseElections request) {
         return answer(request, new Paused(Optional.empty(), true));
+    }
+
+    @Override
+    public CompletionStage<Reply<Long>> admitHost(AdmitHost request) {
+        return answer(request, 1L);
     }
 
     @Override

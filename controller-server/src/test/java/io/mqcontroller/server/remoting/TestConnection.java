@@ -32,7 +32,7 @@ final class TestConnection {
     final EventHistory history = new EventHistory(100, () -> 1);
     final List<CloseReason> cuts = new ArrayList<>();
     final List<Integer> responseCodes = new ArrayList<>();
-    final EmbeddedChannel channel = new EmbeddedChannel();
+    final EmbeddedChannel channel;
     private final RemotingObserver observer = new RemotingObserver() {
         @Override
         public void onConnectionCut(CloseReason reason) {
@@ -55,6 +55,11 @@ final class TestConnection {
     }
 
     TestConnection(RemotingSettings settings, AccessControl access) {
+        this(settings, access, new EmbeddedChannel());
+    }
+
+    TestConnection(RemotingSettings settings, AccessControl access, EmbeddedChannel channel) {
+        this.channel = channel;
         new RemotingProtocol(
                         service,
                         members(status(RoleName.LEADER, true, N0)),

@@ -1,0 +1,75 @@
+package io.mqcontroller.server.access;
+
+import io.mqcontroller.controller.state.Origin;
+import io.mqcontroller.controller.state.Origin.Trust;
+import io.mqcontroller.proto.config.AddressRanges;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives each request of one connection its {@link Origin}. In protected mode every host has {@link Right#BROKER}, and the controller
+ * narrows that to single replicas by the origin, because only it has the current state. On the connection's event loop.
+ */
+@NullMarked
+public final class ConnectionOrigin {
+    private final AccessControl access;
+    private final Origin vouched;
+    private final Origin restricted;
+
+    /** The trusted hosts for which {@link #trusted} was found: a connection may carry thousands of heartbeats a second. */
+    private @Nullable AddressRanges checkedFor;
+
+    private boolean trusted;
+
+    /** @param secret from an agent's hello; "" if there is none */
+    public ConnectionOrigin(AccessControl access, Caller ofConnection, String secret) {
+        this.access = access;
+        String host = AddressRanges.literal(ofConnection.host())
+                .map(ConnectionOrigin::spell)
+                .orElse("");
+        String secretHash = secret.isEmpty() ? "" : sha256(secret);
+        vouched = new Origin(host, access.enforcement().isProtected() ? Trust.TRUSTED : Trust.UNCHECKED, secretHash);
+        restricted = new Origin(host, Trust.RESTRICTED, secretHash);
+    }
+
+    /** The one spelling under which an address is recorded and compared. */
+    public static String spell(InetAddress address) {
+        return address.getHostAddress().replaceFirst("%.*", "");
+    }
+
+    /** The origin of a request that the table of rights lets pass. */
+    public Origin of(Caller caller) {
+        return !access.enforcement().isProtected() || isVouchedFor(caller) ? vouched : restricted;
+    }
+
+    /** For a request that needs no permission at all. */
+    public Origin unchecked() {
+        return vouched;
+    }
+
+    private boolean isVouchedFor(Caller caller) {
+        if (caller.role().isPresent()) {
+            return access.vouchesFor(caller, Right.BROKER) || access.vouchesFor(caller, Right.OPERATE);
+        }
+        AddressRanges ranges = access.trusted().ranges();
+        if (!ranges.equals(checkedFor)) {
+            checkedFor = ranges;
+            trusted = access.vouchesFor(caller, Right.BROKER);
+        }
+        return trusted;
+    }
+
+    private static String sha256(String secret) {
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("every Java has SHA-256", impossible);
+        }
+    }
+}

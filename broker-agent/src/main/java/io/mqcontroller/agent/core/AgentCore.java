@@ -285,6 +285,7 @@ public final class AgentCore {
             registration.registerAgain();
             return;
         }
+        registration.onAccepted();
         minimum.onAnswer(answer);
         heartbeats.onAnswer(sent, (ControllerRequest.Heartbeat) sent.content(), answer);
         shutdown.onAnswered(sent.number());
@@ -335,6 +336,11 @@ public final class AgentCore {
             case BROKER_ID_TAKEN -> {
                 if (request instanceof ControllerRequest.Heartbeat) {
                     registration.onIdTaken(answer.message());
+                }
+            }
+            case NO_PERMISSION -> {
+                if (request instanceof ControllerRequest.Heartbeat) {
+                    registration.report(answer);
                 }
             }
             case NOT_THE_MASTER, STALE_MASTER_EPOCH, STALE_SYNC_STATE_SET_EPOCH -> periodicRequests.askForGroupSoon();

@@ -82,6 +82,7 @@ public sealed interface ControllerAnswer {
         BAD_SYNC_STATE_SET,
         NO_ELIGIBLE_REPLICA,
         OVERLOADED,
+        NO_PERMISSION,
         /** Any other reason. */
         OTHER
     }

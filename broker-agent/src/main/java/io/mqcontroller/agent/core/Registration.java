@@ -20,6 +20,7 @@ final class Registration implements AgentTask {
     private Optional<Identity> stored = Optional.empty();
     private Optional<Identity> storing = Optional.empty();
     private String newCheckCode = "";
+    private String rejection = "";
     private boolean again;
     private long dueMs = Long.MAX_VALUE;
 
@@ -171,7 +172,20 @@ final class Registration implements AgentTask {
             dueMs = shared.nowMs;
         } else if (answer.reason() != ControllerAnswer.Reason.OVERLOADED
                 && answer.reason() != ControllerAnswer.Reason.UNKNOWN_OUTCOME) {
-            shared.complain("the controllers reject this broker (" + answer.reason() + "): " + answer.message());
+            report(answer);
+        }
+    }
+
+    /** Reports a rejection, whose message has the remedy. The agent keeps asking. */
+    void report(ControllerAnswer.NotDone answer) {
+        rejection = "the controllers reject this broker (" + answer.reason() + "): " + answer.message();
+        shared.complain(rejection);
+    }
+
+    /** Withdraws a reported rejection, because the leader has accepted a heartbeat. */
+    void onAccepted() {
+        if (shared.problem.equals(rejection)) {
+            shared.complain("");
         }
     }
 

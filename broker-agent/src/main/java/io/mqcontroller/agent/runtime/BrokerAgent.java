@@ -131,7 +131,17 @@ public final class BrokerAgent {
      * @throws IOException if the identity file can't be read: nothing was begun
      */
     public void start() throws IOException {
-        Optional<Identity> identity = new IdentityFile(config.identityFile()).read();
+        IdentityFile file = new IdentityFile(config.identityFile());
+        Optional<Identity> identity = file.read();
+        try {
+            link.useSecret(file.secret());
+        } catch (IOException e) {
+            // A full disk must not keep a broker from serving its messages.
+            listener.warn(
+                    "cannot read or store the secret beside " + config.identityFile() + " (" + e
+                            + "); if this broker moves to another host, an operator must admit that",
+                    null);
+        }
         config.notices().forEach(listener::info);
         probe.run();
         replica.findLastWriter(config.settings().address());

@@ -28,6 +28,7 @@ final class ControllerLink implements AutoCloseable {
     private final Map<Long, ControllerConnection> open = new ConcurrentHashMap<>();
 
     private volatile Optional<TruncationHandler> truncations = Optional.empty();
+    private volatile String secret = "";
 
     /** @param complaints told in words what a controller has against this broker, though it serves it */
     ControllerLink(
@@ -47,9 +48,16 @@ final class ControllerLink implements AutoCloseable {
         truncations = Optional.of(handler);
     }
 
+    /** Sets the secret that proves this replica's identity, on each later connection. */
+    void useSecret(String stored) {
+        secret = stored;
+    }
+
     void dial(AgentAction.Dial action) {
-        ControllerConnection connection = new ControllerConnection(
-                action.address(), access, ControllerCodec.hello(softwareVersion()), new Incoming(action.connection()));
+        ClientFrame.Builder hello = ControllerCodec.hello(softwareVersion()).toBuilder();
+        hello.getHelloBuilder().setReplicaSecret(secret);
+        ControllerConnection connection =
+                new ControllerConnection(action.address(), access, hello.build(), new Incoming(action.connection()));
         open.put(action.connection(), connection);
         connection.open();
     }

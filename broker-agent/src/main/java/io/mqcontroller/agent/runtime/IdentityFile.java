@@ -7,7 +7,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Optional;
 
 /**
@@ -16,17 +19,23 @@ import java.util.Optional;
  * broker can move to the agent and back. Both files are synced, the folder too, and the final identity has a backup
  * beside it: RocketMQ's own broker, which may write here in between, does not sync.
  *
- * <p>A file with the suffix {@code -rejected} marks an identity that another broker runs under. An operator removes it.
+ * <p>A file with the suffix {@code -rejected} marks an identity that another broker runs under. An operator removes it. One with
+ * the suffix {@code -secret} has the secret with which the agent proves a change of host. The check code cannot serve for that: it is an
+ * address and a time, and RocketMQ's file drops it.
  */
 final class IdentityFile {
+    private static final int SECRET_BYTES = 32;
+
     private final Path file;
     private final Path temporary;
     private final Path rejection;
+    private final Path secret;
 
     IdentityFile(Path file) {
         this.file = file.toAbsolutePath();
         temporary = this.file.resolveSibling(file.getFileName() + "-temp");
         rejection = this.file.resolveSibling(file.getFileName() + "-rejected");
+        secret = this.file.resolveSibling(file.getFileName() + "-secret");
     }
 
     /**
@@ -42,6 +51,28 @@ final class IdentityFile {
             return Optional.of(Files.exists(rejection) ? identity.asRejected() : identity);
         }
         return Files.exists(temporary) ? Optional.of(parse(temporary, 4)) : Optional.empty();
+    }
+
+    /** Reads the secret, or makes and stores one. A store without an identity gets a new one, because it may be a copy of another. */
+    String secret() throws IOException {
+        if (Files.exists(secret) && (Files.exists(file) || Files.exists(temporary))) {
+            String stored =
+                    Files.readString(secret, StandardCharsets.ISO_8859_1).strip();
+            if (stored.length() == 2 * SECRET_BYTES && stored.chars().allMatch(HexFormat::isHexDigit)) {
+                return stored;
+            }
+        }
+        byte[] random = new byte[SECRET_BYTES];
+        new SecureRandom().nextBytes(random);
+        String made = HexFormat.of().formatHex(random);
+        Path draft = FileSync.draftOf(secret);
+        if (!Files.isDirectory(secret.getParent())) {
+            Files.createDirectories(secret.getParent());
+        }
+        Files.deleteIfExists(draft);
+        Files.createFile(draft, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        FileSync.publish(Files.writeString(draft, made), secret);
+        return made;
     }
 
     void store(Identity identity) throws IOException {

@@ -85,6 +85,33 @@ class RegistrationTest {
     }
 
     @Test
+    void brokerThatIsNotAdmittedShowsTheRemedyAndKeepsApplyingForTheSameId() {
+        agent.start(appliedFor(3, "x;1")).greetedByLeader();
+        for (int attempt = 0; attempt < 3; attempt++) {
+            assertEquals(
+                    new ControllerRequest.ApplyBrokerId(3, "x;1"),
+                    agent.request(ControllerRequest.ApplyBrokerId.class));
+            agent.answer(
+                    ControllerRequest.ApplyBrokerId.class,
+                    new ControllerAnswer.NotDone(Reason.NO_PERMISSION, "run mqctl group admit", ""));
+            assertTrue(agent.core.status().problem().endsWith("(NO_PERMISSION): run mqctl group admit"));
+            agent.after(1_000);
+        }
+    }
+
+    @Test
+    void rejectedHeartbeatIsReportedUntilOneIsAccepted() {
+        agent.master(1).heartbeat();
+        agent.refuse(ControllerRequest.Heartbeat.class, Reason.NO_PERMISSION).is(AgentState.MASTER);
+        assertTrue(agent.core.status().problem().contains("NO_PERMISSION"));
+        agent.heartbeat();
+        agent.answer(
+                ControllerRequest.Heartbeat.class,
+                new ControllerAnswer.Heartbeat(view(1, 5, 8, 1), 2_000, AckRule.WEAKER, Optional.empty()));
+        assertEquals("", agent.core.status().problem());
+    }
+
+    @Test
     void replicaThatTheControllersForgotRegistersAgainAndKeepsItsRole() {
         agent.master(1);
         agent.heartbeat();

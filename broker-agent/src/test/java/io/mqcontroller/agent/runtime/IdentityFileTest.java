@@ -2,6 +2,7 @@ package io.mqcontroller.agent.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +10,7 @@ import io.mqcontroller.agent.core.Identity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +47,32 @@ class IdentityFileTest {
                     assertThrows(IOException.class, () -> new IdentityFile(folder.resolve("brokerIdentity")).read());
             assertTrue(refused.getMessage().contains("cluster#brokerName#brokerId"), refused.getMessage());
         }
+    }
+
+    @Test
+    void theSecretIsPrivateAndLastsAsLongAsTheIdentity() throws IOException {
+        IdentityFile file = new IdentityFile(folder.resolve("brokerIdentity"));
+        Path stored = folder.resolve("brokerIdentity-secret");
+        String secret = file.secret();
+        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(stored)));
+        file.store(new Identity("c", "b", 1, Optional.of("host:1;1")));
+        assertEquals(secret, file.secret());
+        file.store(new Identity("c", "b", 1, Optional.empty()));
+        assertEquals(secret, file.secret());
+
+        Files.delete(folder.resolve("brokerIdentity"));
+        assertNotEquals(secret, file.secret());
+    }
+
+    @Test
+    void anOlderStoreGetsASecretAndACorruptOneIsReplaced() throws IOException {
+        Path identity = Files.writeString(folder.resolve("brokerIdentity"), "c#b#1");
+        assertEquals(64, new IdentityFile(identity).secret().length());
+
+        Files.write(folder.resolve("brokerIdentity-secret"), new byte[] {0, -1});
+        String replaced = new IdentityFile(identity).secret();
+        assertTrue(replaced.matches("[0-9a-f]{64}"));
+        assertEquals(replaced, new IdentityFile(identity).secret());
     }
 
     @Test

@@ -89,6 +89,7 @@ final class Maintenance {
         Procedure steps = manual.open("operations.md#add-a-replica");
         installation.installSoftware(SPARE, Checkout.root());
         installation.startBrokers(GROUP, List.of(SPARE), SPARE);
+        steps.next("status").run();
         steps.next("group check").run();
 
         String removed = BROKERS.get(0);

@@ -88,8 +88,9 @@ public final class Admissions implements LeaderTask {
     /** The same for a heartbeat that names this address. */
     public Optional<String> checkHeartbeat(GroupKey key, BrokerId id, String address, Origin origin) {
         return guarded(key, origin)
-                .filter(group -> !group.has(id)
-                        || !rules().isFirstHeartbeat(group, group.replicas().get(id), address))
+                .filter(group -> replicaOf(group, id)
+                        .filter(replica -> rules().isFirstHeartbeat(group, replica, address))
+                        .isEmpty())
                 .flatMap(group -> rejection(group, id, origin));
     }
 
@@ -166,7 +167,7 @@ public final class Admissions implements LeaderTask {
         if (group.isEmpty()) {
             records.add(new MetadataRecord.AdmissionChanged(key, Admission.ofNewGroup(clock.wallMs())));
         }
-        Optional<Replica> before = group.map(found -> found.replicas().get(id));
+        Optional<Replica> before = group.flatMap(found -> replicaOf(found, id));
         Binding binding = before.map(replica -> HostRules.afterRegistration(replica, address, origin))
                 .orElseGet(() -> new Binding(List.of(origin.host()), origin.secretHash()));
         if (!binding.equals(before.map(Replica::binding).orElse(Binding.NONE)) && (!records.isEmpty() || mayRecord())) {
@@ -223,8 +224,11 @@ public final class Admissions implements LeaderTask {
 
     /** Returns whether admissions have begun, now or earlier. A cluster in another mode keeps the format that 0.7.0 can read. */
     private boolean begin(Origin origin) {
+        if (hasBegun() || origin.trust() == Origin.Trust.UNCHECKED) {
+            return hasBegun();
+        }
         advance();
-        if (readyWallMs != 0 && origin.trust() != Origin.Trust.UNCHECKED) {
+        if (readyWallMs != 0) {
             List<MetadataRecord> records = new ArrayList<>();
             records.add(new MetadataRecord.AdmissionsBegan(readyWallMs));
             earlyGroups.forEach((key, admission) -> {
@@ -252,6 +256,10 @@ public final class Admissions implements LeaderTask {
 
     private HostRules rules() {
         return new HostRules(log.speculative().admissionsSinceWallMs(), clock.wallMs(), resolved);
+    }
+
+    private static Optional<Replica> replicaOf(BrokerGroup group, BrokerId id) {
+        return Optional.ofNullable(group.replicas().get(id));
     }
 
     private boolean isAlive(BrokerGroup group, Replica replica) {

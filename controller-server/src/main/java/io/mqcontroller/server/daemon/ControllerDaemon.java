@@ -224,7 +224,9 @@ final class ControllerDaemon implements AutoCloseable {
         RecordedNames recordedNames =
                 new RecordedNames(() -> loop.view().metadata(), TrustedHosts.Resolver.SYSTEM, loop::hostsResolved);
         stops.add(recordedNames::close);
-        recordedNames.start();
+        if (security.access().enforcement().isProtected()) {
+            recordedNames.start();
+        }
         security.watch(loops, status, loop::brokersWait);
         http = HttpPort.open(
                 config,

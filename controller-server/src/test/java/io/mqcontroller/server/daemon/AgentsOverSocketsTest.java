@@ -254,8 +254,8 @@ class AgentsOverSocketsTest {
             CompletableFuture.allOf(beats.toArray(CompletableFuture[]::new)).get(30, TimeUnit.SECONDS);
         }
         assertEquals(2 * groups, daemons.metric(0, "mqcontroller_connections{listener=\"agent\"}"));
-        // One for each master elected, to the only agent then, and one for each set, to both; nobody is told twice.
-        assertEquals(3 * groups, daemons.metric(0, "mqcontroller_agent_pushes_total{result=\"sent\"}"));
+        // To the first agent: its registration, its election and the second id. To both: that registration and the set.
+        assertEquals(7 * groups, daemons.metric(0, "mqcontroller_agent_pushes_total{result=\"sent\"}"));
         assertEquals(0, daemons.metric(0, "mqcontroller_role_notifications_total{result=\"sent\"}"));
         assertEquals(0, daemons.metric(0, "mqcontroller_elections_held_up_total"));
         // Both ends of each connection are in this heap.

@@ -1,6 +1,5 @@
 package io.mqcontroller.controller.api;
 
-import io.mqcontroller.controller.liveness.WaitingHost;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.raft.core.NodeId;
 import java.util.List;

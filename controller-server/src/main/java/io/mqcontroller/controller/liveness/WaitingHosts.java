@@ -1,5 +1,6 @@
 package io.mqcontroller.controller.liveness;
 
+import io.mqcontroller.controller.api.WaitingHost;
 import io.mqcontroller.controller.state.GroupKey;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

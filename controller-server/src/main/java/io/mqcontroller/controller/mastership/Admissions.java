@@ -1,11 +1,11 @@
 package io.mqcontroller.controller.mastership;
 
+import io.mqcontroller.controller.api.WaitingHost;
 import io.mqcontroller.controller.decide.Decision;
 import io.mqcontroller.controller.decide.HostRules;
 import io.mqcontroller.controller.liveness.HeartbeatReport;
 import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
-import io.mqcontroller.controller.liveness.WaitingHost;
 import io.mqcontroller.controller.replication.DecisionLog;
 import io.mqcontroller.controller.state.Admission;
 import io.mqcontroller.controller.state.Binding;

@@ -1,10 +1,10 @@
 package io.mqcontroller.controller.mastership;
 
+import io.mqcontroller.controller.api.WaitingHost;
 import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.controller.decide.ConvertedGroup;
 import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
-import io.mqcontroller.controller.liveness.WaitingHost;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.LivenessView;

@@ -2,7 +2,7 @@ package io.mqcontroller.controller.reports;
 
 import io.mqcontroller.controller.api.Flapping;
 import io.mqcontroller.controller.api.SlaveLag;
-import io.mqcontroller.controller.liveness.WaitingHost;
+import io.mqcontroller.controller.api.WaitingHost;
 import io.mqcontroller.controller.replication.LossCodec;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ElectionPause;

@@ -1,4 +1,4 @@
-package io.mqcontroller.controller.liveness;
+package io.mqcontroller.controller.api;
 
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupKey;

@@ -42,9 +42,14 @@ public final class ConnectionOrigin {
         return address.getHostAddress().replaceFirst("%.*", "");
     }
 
-    /** The origin of a request that the table of rights lets pass. */
+    /**
+     * The origin of a request that the table of rights lets pass. The grace period restricts hosts too, or enabling authentication would
+     * let a stranger pose as a replica that protected mode had tied to its host.
+     */
     public Origin of(Caller caller) {
-        return !access.enforcement().isProtected() || isVouchedFor(caller) ? vouched : restricted;
+        boolean hostMatters =
+                access.enforcement().isProtected() || access.enforcement().isWaiting();
+        return hostMatters && !isVouchedFor(caller) ? restricted : vouched;
     }
 
     /** For a request that needs no permission at all. */
@@ -59,7 +64,7 @@ public final class ConnectionOrigin {
         AddressRanges ranges = access.trusted().ranges();
         if (!ranges.equals(checkedFor)) {
             checkedFor = ranges;
-            trusted = access.vouchesFor(caller, Right.BROKER);
+            trusted = access.trusted().contains(caller.host());
         }
         return trusted;
     }

@@ -11,6 +11,7 @@ import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.MetadataRecord;
+import io.mqcontroller.controller.state.Origin;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,6 +70,18 @@ class GracePeriodTest {
             assertFalse(isServed(AT_REPLICAS_HOST, Right.BROKER, other), other.toString());
         }
         assertFalse(isServed(ELSEWHERE, Right.LOOK_UP, ReplicaClaim.NONE));
+    }
+
+    @Test
+    void anExcusedHostIsAsRestrictedAsInProtectedMode() {
+        assertEquals(Origin.Trust.RESTRICTED, originOf(ELSEWHERE).trust());
+        assertTrue(originOf(Caller.unknown(false, "/127.0.0.1:5")).vouched());
+        assertTrue(originOf(ELSEWHERE.as(UserRole.BROKER, "inner", Caller.Proof.SECRET))
+                .vouched());
+    }
+
+    private Origin originOf(Caller caller) {
+        return new ConnectionOrigin(access, caller, "").of(caller);
     }
 
     @Test

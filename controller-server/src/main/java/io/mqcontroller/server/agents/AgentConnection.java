@@ -3,10 +3,13 @@ package io.mqcontroller.server.agents;
 import com.google.protobuf.ByteString;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.RoleView;
+import io.mqcontroller.controller.config.AccessSettings.Demand;
 import io.mqcontroller.controller.state.Limits;
+import io.mqcontroller.proto.config.AddressRanges;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ClientHello;
 import io.mqcontroller.proto.controller.GroupName;
+import io.mqcontroller.proto.controller.HeartbeatReply;
 import io.mqcontroller.proto.controller.LeaderHint;
 import io.mqcontroller.proto.controller.LostCalls;
 import io.mqcontroller.proto.controller.NodeKind;
@@ -20,6 +23,7 @@ import io.mqcontroller.proto.frame.FrameDecoder;
 import io.mqcontroller.proto.frame.FrameWriter;
 import io.mqcontroller.proto.frame.SecretProof;
 import io.mqcontroller.raft.core.NodeId;
+import io.mqcontroller.server.access.AccessControl;
 import io.mqcontroller.server.access.Caller;
 import io.mqcontroller.server.access.ConnectionOrigin;
 import io.mqcontroller.server.access.Right;
@@ -31,6 +35,7 @@ import io.mqcontroller.server.port.FrameHandler;
 import io.mqcontroller.server.port.ServedConnection;
 import io.mqcontroller.wire.CloseReason;
 import java.nio.channels.ClosedChannelException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -48,6 +53,8 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
     private static final int OPERATOR_WEIGHT = 32;
 
     private static final int MAX_VERSION_CHARS = 64;
+
+    private static final AddressRanges EVERY_HOST = AddressRanges.parse(List.of("0.0.0.0/0", "::/0"));
 
     private final ConnectionId id;
     private final AgentRouter router;
@@ -70,6 +77,7 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
 
     private BooleanSupplier session = () -> true;
     private LeaderHint leaderAtHello = LeaderHint.getDefaultInstance();
+    private AddressRanges toldRanges = AddressRanges.NONE;
     private boolean ofAgent;
     /** The client has authenticated, or does not have to: it is told the leader, and gets pushes. */
     private boolean admitted;
@@ -281,6 +289,18 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
         }
     }
 
+    /** Only an accepted heartbeat gets the list, so a host that is no replica's does not learn it. */
+    private void addTrustedRanges(HeartbeatReply.Builder reply) {
+        AccessControl access = router.access();
+        AddressRanges ranges = access.enforcement().demand() == Demand.FALSE
+                ? EVERY_HOST
+                : access.trusted().ranges();
+        if (!ranges.equals(toldRanges)) {
+            toldRanges = ranges;
+            reply.addAllTrustedRanges(ranges.texts());
+        }
+    }
+
     private void complete(ClientFrame frame, Supplier<ServerFrame.Builder> maker, long startedNanos) {
         ServerFrame.Builder answer;
         try {
@@ -288,6 +308,9 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
         } catch (RuntimeException e) {
             LOG.error("event=answer_failed kind={}", frame.getKindCase(), e);
             answer = Replies.failed(StatusCode.UNKNOWN_OUTCOME, "cannot build the response: " + e);
+        }
+        if (answer.hasHeartbeat()) {
+            addTrustedRanges(answer.getHeartbeatBuilder());
         }
         ServerFrame written = addressed(frame, answer);
         if (written.getSerializedSize() > FrameDecoder.MAX_PAYLOAD_BYTES) {

@@ -107,6 +107,7 @@ final class AgentAssembly {
                 config, replica, permit, broker.getBrokerConfig()::getControllerAddr, launch.login(), new BrokerLog());
         agent.serveTruncations(losses.truncations());
         launch.authentication().learnReplicasFrom(agent::replicas);
+        agent.maintain(launch.authentication().hostTrust());
         store.reportTo(launch.work());
     }
 

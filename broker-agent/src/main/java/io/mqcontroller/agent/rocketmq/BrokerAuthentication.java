@@ -1,6 +1,8 @@
 package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.core.ReplicaView;
+import io.mqcontroller.agent.rocketmq.authentication.AdminRequestGuard;
+import io.mqcontroller.agent.rocketmq.authentication.AdminRequestGuard.Acl;
 import io.mqcontroller.agent.rocketmq.authentication.AgentRequestGuard;
 import io.mqcontroller.agent.rocketmq.authentication.BrokerCredentials;
 import io.mqcontroller.agent.rocketmq.authentication.CredentialsQuestion;
@@ -8,11 +10,13 @@ import io.mqcontroller.agent.rocketmq.authentication.KnownReplicas;
 import io.mqcontroller.agent.rocketmq.authentication.ReplicaAuthenticator;
 import io.mqcontroller.agent.rocketmq.authentication.ReplicaQuestions;
 import io.mqcontroller.agent.rocketmq.authentication.ReplicationProbe;
+import io.mqcontroller.agent.rocketmq.authentication.SuperUsers;
 import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
 import io.mqcontroller.agent.rocketmq.forwarding.BornHosts;
 import io.mqcontroller.agent.rocketmq.link.ReplicationTls;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.peers.Peers;
+import io.mqcontroller.agent.runtime.HostTrust;
 import java.util.List;
 import java.util.function.Supplier;
 import org.apache.rocketmq.broker.auth.pipeline.AuthenticationPipeline;
@@ -23,8 +27,9 @@ final class BrokerAuthentication {
     private final BrokerSettings settings;
     private final BrokerCredentials credentials;
     private final ReplicationTls tls;
-    private final KnownReplicas replicas = new KnownReplicas(this::knownReplicas);
-    private final BornHosts bornHosts = new BornHosts(replicas::isFromAny);
+    private final HostTrust hostTrust;
+    private final KnownReplicas replicas;
+    private final BornHosts bornHosts;
     private volatile Supplier<List<ReplicaView>> agent = List::of;
 
     /** @throws IllegalArgumentException if the credentials are incomplete */
@@ -32,6 +37,13 @@ final class BrokerAuthentication {
         this.settings = settings;
         credentials = BrokerCredentials.parse(settings.auth().getInnerClientAuthenticationCredentials());
         this.tls = tls;
+        hostTrust = new HostTrust(settings.broker()::getControllerAddr);
+        replicas = new KnownReplicas(this::knownReplicas, hostTrust::contains);
+        bornHosts = new BornHosts(replicas::isFromAny);
+    }
+
+    HostTrust hostTrust() {
+        return hostTrust;
     }
 
     ReplicationTls replicationTls() {
@@ -50,7 +62,17 @@ final class BrokerAuthentication {
     RequestPipeline pipeline(RequestPipeline stock) {
         RequestPipeline guard = new AgentRequestGuard(
                 credentials, replicas, settings::checksClients, stock, new AuthenticationPipeline(settings.auth()));
-        return guard.pipe((ctx, request) -> bornHosts.onRequest(ctx.channel()));
+        // Runs before the other guard, which removes a field that the signature covers.
+        RequestPipeline admin =
+                new AdminRequestGuard(acl(), credentials, new SuperUsers(settings.auth())::find, replicas, hostTrust);
+        return guard.pipe(admin).pipe((ctx, request) -> bornHosts.onRequest(ctx.channel()));
+    }
+
+    private Acl acl() {
+        if (settings.auth().isAuthenticationEnabled() && settings.auth().isAuthorizationEnabled()) {
+            return Acl.VERSION_2;
+        }
+        return settings.hasAcl1() ? Acl.VERSION_1 : Acl.NONE;
     }
 
     BornHosts bornHosts() {

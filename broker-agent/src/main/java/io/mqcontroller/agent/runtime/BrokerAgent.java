@@ -125,6 +125,11 @@ public final class BrokerAgent {
         link.serveTruncations(handler);
     }
 
+    /** Keeps this up to date with the hosts that the controllers trust. To be called before {@link #start}. */
+    public void maintain(HostTrust trust) {
+        link.tellTrustedRanges(trust::learn);
+    }
+
     /**
      * Starts the agent. The broker's store must be open; its ports need not be.
      *

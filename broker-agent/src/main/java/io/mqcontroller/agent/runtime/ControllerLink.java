@@ -9,6 +9,7 @@ import io.mqcontroller.proto.controller.LeaderHint;
 import io.mqcontroller.proto.controller.RelayedTruncationRequest;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,6 +29,7 @@ final class ControllerLink implements AutoCloseable {
     private final Map<Long, ControllerConnection> open = new ConcurrentHashMap<>();
 
     private volatile Optional<TruncationHandler> truncations = Optional.empty();
+    private volatile Consumer<List<String>> trustedRanges = _ -> {};
     private volatile String secret = "";
 
     /** @param complaints told in words what a controller has against this broker, though it serves it */
@@ -51,6 +53,10 @@ final class ControllerLink implements AutoCloseable {
     /** Sets the secret that proves this replica's identity, on each later connection. */
     void useSecret(String stored) {
         secret = stored;
+    }
+
+    void tellTrustedRanges(Consumer<List<String>> listener) {
+        trustedRanges = listener;
     }
 
     void dial(AgentAction.Dial action) {
@@ -131,6 +137,7 @@ final class ControllerLink implements AutoCloseable {
             } else if (frame.getRequestId() != 0) {
                 ControllerCodec.comparisonOrder(frame).ifPresent(replica::compareLog);
                 if (frame.hasHeartbeat()) {
+                    trustedRanges.accept(frame.getHeartbeat().getTrustedRangesList());
                     truncations.ifPresent(
                             handler -> handler.onLostTails(frame.getHeartbeat().getLostTailsList()));
                 }

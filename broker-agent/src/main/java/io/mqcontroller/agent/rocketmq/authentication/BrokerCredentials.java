@@ -29,7 +29,7 @@ public record BrokerCredentials(List<User> users) {
     /** One MAC for the broker's own credentials and one for the alternate ones. */
     static final int PROOF_BYTES = 2 * MAC_BYTES;
 
-    private static final String ACCESS_KEY = "AccessKey";
+    static final String ACCESS_KEY = "AccessKey";
     private static final String SIGNATURE = "Signature";
 
     public BrokerCredentials {
@@ -74,7 +74,7 @@ public record BrokerCredentials(List<User> users) {
                         user -> user.name().equals(name) && MessageDigest.isEqual(signature(user, request), signature));
     }
 
-    private static byte[] signature(User user, RemotingCommand request) {
+    static byte[] signature(User user, RemotingCommand request) {
         Map<String, String> fields = new TreeMap<>(request.getExtFields());
         fields.remove(SIGNATURE);
         Mac mac = mac("HmacSHA1", user);

@@ -116,6 +116,11 @@ public final class KnownReplicas {
                 .forEach(replica -> add(source, replica.provenHosts, MAX_PROVEN_HOSTS));
     }
 
+    /** Whether the process of a replica has this token. */
+    boolean hasToken(String digest) {
+        return all().stream().anyMatch(replica -> replica.profile.tokenDigest().equals(digest));
+    }
+
     /** Records a host that the replica, asked at its registered address, has named as its own. */
     synchronized void onOwnHost(long brokerId, InetAddress host) {
         withId(all(), brokerId).ifPresent(replica -> add(host, replica.provenHosts, MAX_PROVEN_HOSTS));

@@ -183,10 +183,12 @@ public record BrokerSettings(
 
     /** Whether the broker has ACL 1.0 or 2.0 enabled. */
     public boolean checksClients() {
-        // ACL 1.0 has no getter from 5.3.3 on.
-        return auth.isAuthenticationEnabled()
-                || auth.isAuthorizationEnabled()
-                || Boolean.parseBoolean(properties.getProperty("aclEnable", "").strip());
+        return auth.isAuthenticationEnabled() || auth.isAuthorizationEnabled() || hasAcl1();
+    }
+
+    public boolean hasAcl1() {
+        // It has no getter from 5.3.3 on.
+        return Boolean.parseBoolean(properties.getProperty("aclEnable", "").strip());
     }
 
     /** The values now: an operator can change most of them while the broker runs. */

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
+import io.mqcontroller.agent.rocketmq.authentication.AdminRequestGuard;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +29,7 @@ final class UserTable extends AuthTable<UserInfo> {
 
     @Override
     public String name() {
-        return "users";
+        return AdminRequestGuard.USERS;
     }
 
     @Override

@@ -69,6 +69,15 @@ Releases of 0.7.0 and earlier have no such labels. The result is kept among the 
 {{- end }}
 {{- end }}
 
+{{/* The variables with which a controller of a secured release requires authentication. */}}
+{{- define "mqcontroller.authenticationEnv" -}}
+- {name: MQCONTROLLER_AUTHENTICATIONENABLED, value: force}
+{{- range list "innerClientAuthenticationCredentials" "initAuthenticationUser" }}
+- name: MQCONTROLLER_{{ upper . }}
+  valueFrom: {secretKeyRef: {name: {{ include "mqcontroller.credentialsSecret" $ | quote }}, key: {{ . }}}}
+{{- end }}
+{{- end }}
+
 {{/* The effective value of "tls", as YAML. */}}
 {{- define "mqcontroller.tls" -}}
 {{- if include "mqcontroller.secured" . }}

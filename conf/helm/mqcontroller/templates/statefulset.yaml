@@ -86,11 +86,7 @@ spec:
             {{- if $credentials }}
             # mqctl finds the brokers' credentials there.
             - {name: ROCKETMQ_HOME, value: /opt/rocketmq}
-            - {name: MQCONTROLLER_AUTHENTICATIONENABLED, value: force}
-            {{- range list "innerClientAuthenticationCredentials" "initAuthenticationUser" }}
-            - name: MQCONTROLLER_{{ upper . }}
-              valueFrom: {secretKeyRef: {name: {{ quote $credentials }}, key: {{ . }}}}
-            {{- end }}
+            {{- include "mqcontroller.authenticationEnv" . | nindent 12 }}
             {{- end }}
           {{- end }}
           {{- with .Values.environmentSecrets }}

@@ -5,7 +5,7 @@
 {{- $isOpen := eq (toString (include "mqcontroller.configuration" . | fromYaml).authenticationEnabled) "false" -}}
 {{- $arguments := list "mqctl" "--endpoints" (include "mqcontroller.addresses" . | replace ";" ",") -}}
 {{- if $secured -}}
-{{- $arguments = concat $arguments (list "--ca=/tls/ca.crt" "--cert=/tls/tls.crt" "--key=/tls/tls.key") -}}
+{{- $arguments = list "mqctl" "-c" "/etc/mqcontroller/controller.conf" -}}
 {{- else if eq $tls.mode "enforcing" -}}
 {{- $arguments = append $arguments "--tls" -}}
 {{- end -}}
@@ -22,6 +22,7 @@ metadata:
 spec:
   restartPolicy: Never
   automountServiceAccountToken: false
+  enableServiceLinks: false
   {{- with .Values.imagePullSecrets }}
   imagePullSecrets: {{- toYaml . | nindent 4 }}
   {{- end }}
@@ -38,7 +39,15 @@ spec:
         readOnlyRootFilesystem: true
         capabilities: {drop: [ALL]}
   {{- if $secured }}
-      volumeMounts: [{name: tls, mountPath: /tls}]
-  volumes: [{name: tls, secret: {secretName: {{ quote $tls.secret }}, defaultMode: 0440}}]
+      # mqctl reads a controller's configuration, for its credentials.
+      env:
+        - {name: MQCONTROLLER_CONTROLLERDLEGERSELFID, value: {{ get .Values.ids "0" | default "n0" | quote }}}
+        {{- include "mqcontroller.authenticationEnv" . | nindent 8 }}
+      volumeMounts:
+        - {name: configuration, mountPath: /etc/mqcontroller}
+        - {name: tls, mountPath: /etc/mqcontroller-tls}
+  volumes:
+    - {name: configuration, configMap: {name: {{ include "mqcontroller.fullname" . }}}}
+    - {name: tls, secret: {secretName: {{ quote $tls.secret }}, defaultMode: 0440}}
   {{- end }}
 {{- end }}

@@ -186,7 +186,9 @@ final class CommittedRecords {
     }
 
     private static boolean introducesReplica(MetadataRecord record) {
-        return record instanceof MetadataRecord.ReplicaAdded || record instanceof MetadataRecord.ReplicaRegistered;
+        return record instanceof MetadataRecord.ReplicaAdded
+                || record instanceof MetadataRecord.ReplicaRegistered
+                || record instanceof MetadataRecord.ReplicaBound;
     }
 
     private void forgetGroup(GroupKey group) {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.NullMarked;
  * Says whether a broker's replication is encrypted.
  *
  * @param mode the effective one
- * @param problem for people: why its certificates are unusable, or why a handshake has recently failed; empty: neither
+ * @param problem for people: why a handshake has recently failed; empty: none has
  */
 @NullMarked
 public record ReplicationEncryption(ReplicationTlsMode mode, ToMaster link, String problem) {

@@ -17,6 +17,10 @@ import io.mqcontroller.wire.remoting.FrameWriter;
 import io.mqcontroller.wire.remoting.HeaderType;
 import io.mqcontroller.wire.remoting.RequestSignature;
 import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +28,8 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Requests of brokers and of {@code mqadmin} where a right to them is demanded. */
 class SignedRequestsTest {
@@ -31,27 +37,39 @@ class SignedRequestsTest {
     private static final int NO_PERMISSION = 16;
 
     private final AtomicLong nowMs = new AtomicLong();
-    private final TestConnection connection = new TestConnection(
-            RemotingSettings.DEFAULT,
-            new AccessControl(
-                    "c",
-                    new AccessSettings(
-                            Demand.FORCE,
-                            Optional.empty(),
-                            Optional.empty(),
-                            new TreeSet<>(),
-                            Optional.empty(),
-                            List.of()),
-                    new Users(Map.of(
-                            "inner",
-                            new User(UserRole.BROKER, "of-brokers"),
-                            "alice",
-                            new User(UserRole.OPERATOR, "of-alice"))),
-                    new Enforcement(Demand.FORCE, false, 0),
-                    TrustedHosts.loopback(),
-                    channel -> List.of(),
-                    AccessObserver.NONE,
-                    nowMs::get));
+    private TestConnection connection = connect(Demand.FORCE, "203.0.113.9");
+
+    private TestConnection connect(Demand demand, String host) {
+        return new TestConnection(
+                RemotingSettings.DEFAULT,
+                new AccessControl(
+                        "c",
+                        new AccessSettings(
+                                demand,
+                                Optional.empty(),
+                                Optional.empty(),
+                                new TreeSet<>(),
+                                Optional.empty(),
+                                List.of()),
+                        new Users(Map.of(
+                                "inner",
+                                new User(UserRole.BROKER, "of-brokers"),
+                                "alice",
+                                new User(UserRole.OPERATOR, "of-alice"),
+                                "rocketmq",
+                                new User(UserRole.OPERATOR, "12345678"))),
+                        new Enforcement(demand, false, 0),
+                        TrustedHosts.loopback(),
+                        channel -> List.of(),
+                        AccessObserver.NONE,
+                        nowMs::get),
+                new EmbeddedChannel() {
+                    @Override
+                    protected SocketAddress remoteAddress0() {
+                        return new InetSocketAddress(InetAddress.ofLiteral(host), 4711);
+                    }
+                });
+    }
 
     private int codeOf(Answer request) {
         return connection
@@ -77,6 +95,17 @@ class SignedRequestsTest {
         assertEquals(0, connection.service.calls.size());
         assertEquals(SUCCESS, codeOf(RequestSignature.sign(heartbeat(), "inner", "of-brokers")));
         assertEquals(1, connection.service.calls.size());
+    }
+
+    /** More requests than would be throttled if they were failed authentications. */
+    @ParameterizedTest
+    @CsvSource({"127.0.0.1,rocketmq2,0", "127.0.0.1,rocketmq,0", "203.0.113.9,rocketmq2,16", "203.0.113.9,rocketmq,16"})
+    void theSampleSecretCountsAsNoSignature(String host, String user, int code) {
+        connection = connect(Demand.PROTECTED, host);
+        for (int i = 0; i < 30; i++) {
+            Answer request = Answer.of(RequestCode.GET_CONTROLLER_CONFIG, "");
+            assertEquals(code, codeOf(RequestSignature.sign(request, user, "12345678")));
+        }
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -80,6 +81,11 @@ final class NamespaceHost implements AutoCloseable {
 
     void endConnectionsWith(String other) {
         run("ss", "--kill", "--tcp", "dst", other);
+    }
+
+    void useSource(String source, Collection<String> destinations) {
+        run("ip", "addr", "add", source + "/24", "dev", "eth0");
+        destinations.forEach(destination -> run("ip", "route", "add", destination, "dev", "eth0", "src", source));
     }
 
     void dropFromPort(int port) {

@@ -81,6 +81,14 @@ public final class Network implements AutoCloseable {
                 });
     }
 
+    /** Gives the host a second address, from which it connects to these hosts, as through NAT or another interface, and returns it. */
+    public synchronized String useSecondAddress(Host host, Collection<Host> towards) {
+        String second = PREFIX + (100 + Integer.parseInt(host.address().substring(PREFIX.length())));
+        hosts.get(host.name())
+                .useSource(second, towards.stream().map(Host::address).toList());
+        return second;
+    }
+
     /** Nothing passes between the two any more, in either direction. */
     public synchronized void cut(Host one, Host other) {
         cutOneWay(one, other);

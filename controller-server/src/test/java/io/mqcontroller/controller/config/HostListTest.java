@@ -60,10 +60,9 @@ class HostListTest {
                 "ops/24"
             })
     void aMistypedEntryIsNamed(String entry) {
-        String message = assertThrows(IllegalArgumentException.class, () -> HostList.parse("10.0.0.1," + entry))
-                .getMessage();
+        Exception error = assertThrows(IllegalArgumentException.class, () -> HostList.parse("10.0.0.1," + entry));
 
-        assertTrue(message.startsWith(entry + " is neither"), message);
+        assertTrue(String.valueOf(error.getMessage()).startsWith(entry + " is neither"), error::toString);
     }
 
     @Test

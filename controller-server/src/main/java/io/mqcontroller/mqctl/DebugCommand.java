@@ -50,6 +50,10 @@ import picocli.CommandLine.Option;
         description = "Collects a support bundle.")
 final class DebugCommand extends CommandGroup {
     private static final int ALL_EVENTS = 500;
+
+    /** Takes the place of a controller's diagnostics in its folder, and says why. */
+    private static final String MISSING = "/missing.txt";
+
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
 
@@ -92,6 +96,11 @@ final class DebugCommand extends CommandGroup {
             // All that takes time comes before the first byte is written, so there is nothing half-done to clear away.
             Map<String, String> texts = session().onInterrupt().during(() -> "nothing was written", this::gather);
             write(texts);
+            texts.forEach((name, why) -> {
+                if (name.endsWith(MISSING)) {
+                    session().err().println("mqctl: left out " + name.replace(MISSING, "") + ": " + why.strip());
+                }
+            });
             session()
                     .print(new Report("DebugBundle")
                             .field("file", file.toString())
@@ -133,16 +142,16 @@ final class DebugCommand extends CommandGroup {
                     () -> ClientFrame.newBuilder()
                             .setOperator(OperatorRequest.newBuilder()
                                     .setDiagnostics(DiagnosticsRequest.getDefaultInstance())))) {
-                String folder = answer.endpoint().toString().replace(':', '_') + "/";
+                String folder = answer.endpoint().toString().replace(':', '_');
                 if (!answer.isThere()) {
-                    texts.put(folder + "missing.txt", answer.failure() + "\n");
+                    texts.put(folder + MISSING, answer.failure() + "\n");
                 } else if (answer.frame().getStatus().getCode() != StatusCode.OK) {
-                    texts.put(folder + "missing.txt", answer.frame().getStatus().getMessage() + "\n");
+                    texts.put(folder + MISSING, answer.frame().getStatus().getMessage() + "\n");
                 }
                 if (answer.isThere()) {
                     for (DiagnosticsText text :
                             answer.frame().getOperator().getDiagnostics().getTextsList()) {
-                        texts.put(folder + Path.of(text.getName()).getFileName(), text.getText());
+                        texts.put(folder + "/" + Path.of(text.getName()).getFileName(), text.getText());
                     }
                 }
             }

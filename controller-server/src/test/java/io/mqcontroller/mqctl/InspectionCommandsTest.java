@@ -269,6 +269,7 @@ class InspectionCommandsTest {
     void aBundleHasWhatCouldBeHadAndNamesTheRest() throws IOException {
         Path file = folder.resolve("bundle.zip");
         assertEquals(0, ctl.run("debug", "bundle", "--to", file.toString()));
+        assertTrue(ctl.errors().contains(": too old for it\n"), ctl.errors());
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
         try (ZipFile zip = new ZipFile(file.toFile())) {
             String status =

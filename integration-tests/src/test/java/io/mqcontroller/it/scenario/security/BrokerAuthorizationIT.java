@@ -235,14 +235,15 @@ class BrokerAuthorizationIT {
             throws Exception {
         Map<String, String> fields = new HashMap<>(ApplicationClient.SEND_FIELDS);
         fields.put("properties", "UNIQ_KEY\1repeated");
-        String id = ALLOWED.call(master, ApplicationClient.SEND_MESSAGE, fields, "once")
-                .fields()
-                .get("msgId");
-        long offset = Long.parseLong(id.substring(16), 16);
+        long offset;
+        try (Socket connection = ALLOWED.connect(master, master.port())) {
+            String id = ALLOWED.send(connection, fields, "once").fields().get("msgId");
+            offset = Long.parseLong(id.substring(16), 16);
 
-        RemotingFrame joined = ALLOWED.repeat(master, offset, fields, "once");
-        assertEquals(SUCCESS, joined.code(), joined.remark());
-        assertEquals(id, joined.fields().get("msgId"));
+            RemotingFrame joined = ALLOWED.repeat(connection, offset, fields, "once");
+            assertEquals(SUCCESS, joined.code(), joined.remark());
+            assertEquals(id, joined.fields().get("msgId"));
+        }
 
         // The first attempt may be stored, so the verdict is only the reason of an unknown outcome.
         RemotingFrame rejected = denied.repeat(master, offset, fields, "once");

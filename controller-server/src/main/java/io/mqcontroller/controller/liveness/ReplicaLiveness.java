@@ -232,6 +232,12 @@ public final class ReplicaLiveness {
         return life == null || !life.alive || !life.reported ? "" : life.origin.host();
     }
 
+    /** Whether the sender of a replica's newest heartbeat may speak for any replica. */
+    public boolean isVouchedFor(ReplicaKey key) {
+        ReplicaLife life = find(key.group(), key.id());
+        return life != null && life.reported && life.origin.vouched();
+    }
+
     /** The address that a replica last said it listens at, or "". */
     public String addressOf(ReplicaKey key) {
         ReplicaLife life = find(key.group(), key.id());

@@ -242,7 +242,7 @@ public final class ControllerCore {
                 admissions,
                 () -> consensus.allKnow(KNOWS_LIFECYCLES),
                 observer);
-        announcer = new RoleAnnouncer(notifier, liveness);
+        announcer = new RoleAnnouncer(notifier, liveness, admissions);
         this.history = new HistoryWriter(history::add);
         committedRecords = new CommittedRecords(
                 clock,

@@ -67,7 +67,7 @@ final class RelayCodec {
                     Candidacy.UNKNOWN,
                     new Origin(
                             h.getSourceHost(),
-                            h.getRestricted() ? Origin.Trust.RESTRICTED : Origin.Trust.UNCHECKED,
+                            h.getRestricted() ? Origin.Trust.RESTRICTED_ONCE_BEGUN : Origin.Trust.UNCHECKED,
                             "")));
         }
         return new Relay(heartbeats, relay.getClosedConnectionsList());

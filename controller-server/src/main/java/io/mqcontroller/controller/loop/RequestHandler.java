@@ -357,11 +357,13 @@ final class RequestHandler {
         resolve("dismissLosses", request.group(), answer).ifPresent(group -> losses.dismiss(group, request, answer));
     }
 
+    /** A request without a sender is a reader's or an operator's, which the table of rights has checked. */
     void locateAgent(ControllerService.ReplicaRef replica, Consumer<Reply<ConnectionId>> answer) {
         Origin origin = replica.group().connection().origin();
         resolve("locateAgent", replica.group(), answer)
-                .filter(group ->
-                        !isForeign("locateAgent", group.key(), replica.sender().orElse(replica.id()), origin, answer))
+                .filter(group -> replica.sender().isEmpty()
+                        || !isForeign(
+                                "locateAgent", group.key(), replica.sender().get(), origin, answer))
                 .ifPresent(group -> conclude("locateAgent", agentOf(group, replica.id()), answer, ConnectionId::new));
     }
 

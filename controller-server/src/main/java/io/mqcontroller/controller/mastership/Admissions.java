@@ -5,6 +5,7 @@ import io.mqcontroller.controller.decide.Decision;
 import io.mqcontroller.controller.decide.HostRules;
 import io.mqcontroller.controller.liveness.HeartbeatReport;
 import io.mqcontroller.controller.liveness.LoopClock;
+import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.replication.DecisionLog;
 import io.mqcontroller.controller.state.Admission;
@@ -108,6 +109,12 @@ public final class Admissions implements LeaderTask {
     /** Whether the sender may not act for the whole group, as by an election that names no replica. */
     public boolean isRestricted(GroupKey key, Origin origin) {
         return guarded(key, origin).isPresent();
+    }
+
+    /** Whether a role may be sent to the address of this unmodified broker. Otherwise it learns of it when it asks. */
+    boolean mayNotify(GroupKey key, Replica replica) {
+        return liveness.isVouchedFor(new ReplicaKey(key, replica.id()))
+                || rules().mayNotify(log.speculative(), key, replica);
     }
 
     /** Records what is due, and returns the group if the rules apply to this sender. A new group is open to everyone. */
@@ -224,7 +231,7 @@ public final class Admissions implements LeaderTask {
 
     /** Returns whether admissions have begun, now or earlier. A cluster in another mode keeps the format that 0.7.0 can read. */
     private boolean begin(Origin origin) {
-        if (hasBegun() || origin.trust() == Origin.Trust.UNCHECKED) {
+        if (hasBegun() || !origin.beginsAdmissions()) {
             return hasBegun();
         }
         advance();

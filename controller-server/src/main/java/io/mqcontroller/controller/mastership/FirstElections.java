@@ -29,6 +29,9 @@ public final class FirstElections {
     /** For more replicas, if those that are there hold data. Brokers look for the controller every 5 s. */
     public static final long WAIT_MS = 6_000;
 
+    /** For an operator to admit a broker. Any host can claim to have a replica's store, so this wait must end. */
+    private static final long ADMISSION_WAIT_MS = 600_000;
+
     private static final long UNLIMITED = Long.MAX_VALUE;
 
     private static final Logger LOG = LoggerFactory.getLogger(FirstElections.class);
@@ -59,6 +62,7 @@ public final class FirstElections {
                 .noneMatch(FirstElections::isHeard)) {
             state.firstElectionSinceMs = GroupSoftState.NEVER;
             state.severalHoldDataSinceMs = GroupSoftState.NEVER;
+            state.hostAwaitedSinceMs = GroupSoftState.NEVER;
         } else if (UnknownReplicas.isAdopted(group)) {
             // Brokers that ran on have a role, and ask for no election.
             begin(group, state);
@@ -92,15 +96,26 @@ public final class FirstElections {
     }
 
     /** After a restore, a replica that was added or moved since the snapshot waits for admission, and may have the newest log. */
-    private Optional<WaitingHost> awaitedHost(BrokerGroup group) {
-        return UnknownReplicas.isAdopted(group)
+    private Optional<WaitingHost> awaitedHost(BrokerGroup group, GroupSoftState state) {
+        Optional<WaitingHost> host = UnknownReplicas.isAdopted(group)
                 ? liveness.waiting().withStoreOf(group.key(), clock.nowMs())
                 : Optional.empty();
+        if (host.isPresent() && state.hostAwaitedSinceMs == GroupSoftState.NEVER) {
+            state.hostAwaitedSinceMs = clock.nowMs();
+        }
+        return clock.nowMs() < admissionDueMs(state) ? host : Optional.empty();
+    }
+
+    private long admissionDueMs(GroupSoftState state) {
+        return state.hostAwaitedSinceMs
+                + (settings.values().isGiven(Settings.FIRST_ELECTION_WAIT_MS)
+                        ? settings.get(Settings.FIRST_ELECTION_WAIT_MS)
+                        : ADMISSION_WAIT_MS);
     }
 
     /** When a requested election may be held; in the past if it need not wait. */
     private long dueMs(BrokerGroup group, GroupSoftState state) {
-        if (awaitedHost(group).isPresent()) {
+        if (awaitedHost(group, state).isPresent()) {
             // The wait for newer data begins again when that broker has been admitted.
             state.firstElectionSinceMs = clock.nowMs();
             return clock.nowMs() + WAIT_MS;
@@ -163,10 +178,11 @@ public final class FirstElections {
         String start = "the first election of " + group.key() + " waits ";
         String logs = known.isEmpty() ? "" : " (" + known + ")";
         String command = "mqctl group elect " + group.key() + " --to ID";
-        Optional<WaitingHost> host = awaitedHost(group);
+        Optional<WaitingHost> host = awaitedHost(group, state);
         if (host.isPresent()) {
-            return start + "for the broker at " + host.get().host() + ", which is not admitted and may have newer data"
-                    + logs + "; run " + host.get().command() + ", or to decide without it: " + command;
+            return start + (admissionDueMs(state) - clock.nowMs()) + " ms more for the broker at "
+                    + host.get().host() + ", which is not admitted and may have newer data" + logs + "; run "
+                    + host.get().command() + ", or to decide without it: " + command;
         }
         if (dueMs == UNLIMITED) {
             return start + "for the old master " + awaitedMaster(group).orElseThrow()

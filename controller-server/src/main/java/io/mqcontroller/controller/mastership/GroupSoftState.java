@@ -19,6 +19,9 @@ public final class GroupSoftState {
     /** Since when more than one replica with data has been there meanwhile, or {@link #NEVER}. */
     long severalHoldDataSinceMs = NEVER;
 
+    /** When a host that waits for admission first held that election up, or {@link #NEVER}. */
+    long hostAwaitedSinceMs = NEVER;
+
     /** When a master was elected last. */
     long electedAtMs = NEVER;
     /** The latest time at which a master is known to have accepted writes. */
@@ -133,6 +136,7 @@ public final class GroupSoftState {
         replacedEpoch = -1;
         firstElectionSinceMs = NEVER;
         severalHoldDataSinceMs = NEVER;
+        hostAwaitedSinceMs = NEVER;
         failedSet = "";
     }
 }

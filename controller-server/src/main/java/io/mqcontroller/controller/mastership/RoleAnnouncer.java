@@ -28,11 +28,13 @@ public final class RoleAnnouncer {
 
     private final RoleNotifier notifier;
     private final ReplicaLiveness liveness;
+    private final Admissions admissions;
     private final Map<GroupKey, Long> changedAtMs = new LinkedHashMap<>();
 
-    public RoleAnnouncer(RoleNotifier notifier, ReplicaLiveness liveness) {
+    public RoleAnnouncer(RoleNotifier notifier, ReplicaLiveness liveness, Admissions admissions) {
         this.notifier = notifier;
         this.liveness = liveness;
+        this.admissions = admissions;
     }
 
     /** Announces the new leader: agents that look for it wait, connected to other controllers. */
@@ -66,7 +68,9 @@ public final class RoleAnnouncer {
             return; // a broker has no use for "nobody", and keeps its role
         }
         for (Replica replica : group.replicas().values()) {
-            if (!replica.agent() && mayListen(new ReplicaKey(group.key(), replica.id()))) {
+            if (!replica.agent()
+                    && mayListen(new ReplicaKey(group.key(), replica.id()))
+                    && admissions.mayNotify(group.key(), replica)) {
                 notifier.notifyRole(replica.address(), group);
             }
         }

@@ -1,5 +1,6 @@
 package io.mqcontroller.controller.state;
 
+import java.net.InetAddress;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -20,11 +21,23 @@ public record Origin(String host, Trust trust, String secretHash) {
         /** The host is trusted, or the sender has credentials. */
         TRUSTED,
         /** The sender may speak only for its own replicas. */
-        RESTRICTED
+        RESTRICTED,
+        /** The same, but only if admissions have begun without it: the cluster may not be in protected mode. */
+        RESTRICTED_ONCE_BEGUN
     }
 
     /** Whether the sender may speak for any replica. */
     public boolean vouched() {
-        return trust != Trust.RESTRICTED;
+        return trust == Trust.UNCHECKED || trust == Trust.TRUSTED;
+    }
+
+    /** Whether this controller has received the request in protected mode. */
+    public boolean beginsAdmissions() {
+        return trust == Trust.TRUSTED || trust == Trust.RESTRICTED;
+    }
+
+    /** The one spelling under which an address is recorded and compared. */
+    public static String spell(InetAddress address) {
+        return address.getHostAddress().replaceFirst("%.*", "");
     }
 }

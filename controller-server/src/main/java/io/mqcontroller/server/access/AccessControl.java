@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import io.mqcontroller.controller.config.AccessSettings;
 import io.mqcontroller.controller.config.AccessSettings.Demand;
 import io.mqcontroller.controller.state.ClusterMetadata;
+import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.Origin;
 import io.mqcontroller.proto.frame.SecretProof;
 import io.mqcontroller.proto.log.LogLimiter;
 import io.mqcontroller.server.access.Caller.Proof;
@@ -51,6 +53,7 @@ public final class AccessControl {
     private final ExcusedReplicas excused = new ExcusedReplicas();
 
     private volatile Users users;
+    private volatile Supplier<ClusterMetadata> metadata = () -> ClusterMetadata.EMPTY;
 
     /**
      * @param cluster whose certificates of {@code mqctl cert} count
@@ -107,7 +110,20 @@ public final class AccessControl {
 
     /** Tells from where the registered replicas are read, which the grace period excuses. */
     public void watch(Supplier<ClusterMetadata> metadata) {
+        this.metadata = metadata;
         excused.watch(metadata);
+    }
+
+    /** Whether the sender is vouched for, or recorded as a host of the replica that it names, or no hosts are recorded yet. */
+    public boolean believes(Origin origin, ReplicaClaim claim) {
+        ClusterMetadata state = metadata.get();
+        return origin.vouched()
+                || state.admissionsSinceWallMs() == 0
+                || state.group(new GroupKey(claim.cluster(), claim.brokerName())).stream()
+                        .flatMap(group -> group.replicas().values().stream())
+                        .anyMatch(replica -> replica.id().value() == claim.brokerId()
+                                && replica.address().equals(claim.address())
+                                && replica.binding().hosts().contains(origin.host()));
     }
 
     /** Why a peer that has not authenticated is rejected for its host, and what to do; empty if the host does not matter or is trusted. */

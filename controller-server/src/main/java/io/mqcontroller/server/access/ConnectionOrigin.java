@@ -3,7 +3,6 @@ package io.mqcontroller.server.access;
 import io.mqcontroller.controller.state.Origin;
 import io.mqcontroller.controller.state.Origin.Trust;
 import io.mqcontroller.proto.config.AddressRanges;
-import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -29,17 +28,12 @@ public final class ConnectionOrigin {
     /** @param secret from an agent's hello; "" if there is none */
     public ConnectionOrigin(AccessControl access, Caller ofConnection, String secret) {
         this.access = access;
-        String host = AddressRanges.literal(ofConnection.host())
-                .map(ConnectionOrigin::spell)
-                .orElse("");
+        String host =
+                AddressRanges.literal(ofConnection.host()).map(Origin::spell).orElse("");
         String secretHash = secret.isEmpty() ? "" : sha256(secret);
-        vouched = new Origin(host, access.enforcement().isProtected() ? Trust.TRUSTED : Trust.UNCHECKED, secretHash);
-        restricted = new Origin(host, Trust.RESTRICTED, secretHash);
-    }
-
-    /** The one spelling under which an address is recorded and compared. */
-    public static String spell(InetAddress address) {
-        return address.getHostAddress().replaceFirst("%.*", "");
+        boolean isProtected = access.enforcement().isProtected();
+        vouched = new Origin(host, isProtected ? Trust.TRUSTED : Trust.UNCHECKED, secretHash);
+        restricted = new Origin(host, isProtected ? Trust.RESTRICTED : Trust.RESTRICTED_ONCE_BEGUN, secretHash);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.mqcontroller.server.access;
 
 import io.mqcontroller.controller.decide.HostRules;
 import io.mqcontroller.controller.state.ClusterMetadata;
+import io.mqcontroller.controller.state.Origin;
 import io.mqcontroller.proto.config.Addresses;
 import java.io.IOException;
 import java.util.HashMap;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Resolves the names under which replicas are recorded that have not connected since admissions began, so that they are admitted at
- * those hosts. It has a thread of its own, because the name service may hang.
+ * those hosts, and the names of unmodified brokers, to which roles are sent. It has a thread of its own, because the name service may hang.
  */
 @NullMarked
 public final class RecordedNames implements AutoCloseable {
@@ -49,7 +50,7 @@ public final class RecordedNames implements AutoCloseable {
         metadata.get()
                 .groups()
                 .forEach((key, group) -> group.replicas().values().stream()
-                        .filter(replica -> replica.binding().hosts().isEmpty())
+                        .filter(replica -> replica.binding().hosts().isEmpty() || !replica.agent())
                         .map(replica -> Addresses.host(replica.address()))
                         .filter(host -> HostRules.needsLookUp(host) && found.size() < MAX_NAMES)
                         .forEach(host -> found.computeIfAbsent(host, this::addressesOf)));
@@ -63,7 +64,7 @@ public final class RecordedNames implements AutoCloseable {
     private List<String> addressesOf(String name) {
         try {
             return resolver.addressesOf(name).stream()
-                    .map(ConnectionOrigin::spell)
+                    .map(Origin::spell)
                     .sorted()
                     .toList();
         } catch (IOException unknown) {

@@ -289,7 +289,7 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
         }
     }
 
-    /** Only an accepted heartbeat gets the list, so a host that is no replica's does not learn it. */
+    /** Every accepted heartbeat gets the list. It is no secret in protected mode, where any host can create a group. */
     private void addTrustedRanges(HeartbeatReply.Builder reply) {
         AccessControl access = router.access();
         AddressRanges ranges = access.enforcement().demand() == Demand.FALSE

@@ -224,7 +224,8 @@ final class ControllerDaemon implements AutoCloseable {
         RecordedNames recordedNames =
                 new RecordedNames(() -> loop.view().metadata(), TrustedHosts.Resolver.SYSTEM, loop::hostsResolved);
         stops.add(recordedNames::close);
-        if (security.access().enforcement().isProtected()) {
+        if (security.access().enforcement().isProtected()
+                || security.access().enforcement().isWaiting()) {
             recordedNames.start();
         }
         security.watch(loops, status, loop::brokersWait);

@@ -60,7 +60,6 @@ import io.mqcontroller.proto.controller.SwitchOverRequest;
 import io.mqcontroller.proto.controller.TruncationAction;
 import io.mqcontroller.proto.controller.TruncationRequest;
 import io.mqcontroller.raft.transport.HostPort;
-import io.mqcontroller.server.access.ConnectionOrigin;
 import io.mqcontroller.server.port.BadRequestException;
 import io.mqcontroller.wire.UnfitnessReader;
 import java.util.ArrayList;
@@ -358,7 +357,7 @@ public final class AgentRequests {
 
     public AdmitHost admitHost(AdmitHostRequest request) throws BadRequestException {
         String host = AddressRanges.literal(request.getHost())
-                .map(ConnectionOrigin::spell)
+                .map(Origin::spell)
                 .orElseThrow(() -> new BadRequestException("host must be an IP address"));
         return new AdmitHost(groupRef(request.getGroup()), host);
     }

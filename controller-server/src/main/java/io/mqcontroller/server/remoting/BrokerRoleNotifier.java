@@ -182,7 +182,7 @@ public final class BrokerRoleNotifier implements RoleNotifier, AutoCloseable {
         private void connect(InetSocketAddress to) {
             ChannelFuture connected = bootstrap
                     .clone()
-                    .handler(handlers(access.routes().isWithTls(address)))
+                    .handler(handlers(access.routes().isWithTls(newest.key(), address)))
                     .connect(to);
             connected.addListener(result -> {
                 connecting = false;

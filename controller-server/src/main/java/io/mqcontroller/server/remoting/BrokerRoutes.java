@@ -1,5 +1,6 @@
 package io.mqcontroller.server.remoting;
 
+import io.mqcontroller.controller.state.GroupKey;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -9,36 +10,41 @@ import java.util.Set;
  */
 public final class BrokerRoutes {
     /** Enough for 30,000 brokers; beyond it the address that was noted first is forgotten. */
-    static final int MAX_BYTES = 4 << 20;
+    static final int MAX_BYTES = 8 << 20;
 
-    private static final int BYTES_PER_ENTRY = 96;
+    private static final int BYTES_PER_ENTRY = 128;
 
-    private final Set<String> withTls = new LinkedHashSet<>();
+    private final Set<Route> withTls = new LinkedHashSet<>();
     private long bytes;
 
+    /** With its group, because anyone can create a group and name another broker's address in it. */
+    private record Route(GroupKey group, String address) {
+        long bytes() {
+            return BYTES_PER_ENTRY
+                    + 2L * (group.cluster().length() + group.brokerName().length() + address.length());
+        }
+    }
+
     /** Notes how the broker that listens at this address has connected. */
-    synchronized void came(String address, boolean encrypted) {
-        forget(address);
+    synchronized void came(GroupKey group, String address, boolean encrypted) {
+        Route route = new Route(group, address);
+        forget(route);
         if (encrypted) {
-            withTls.add(address);
-            bytes += bytesOf(address);
+            withTls.add(route);
+            bytes += route.bytes();
         }
         while (bytes > MAX_BYTES) {
             forget(withTls.iterator().next());
         }
     }
 
-    synchronized boolean isWithTls(String address) {
-        return withTls.contains(address);
+    synchronized boolean isWithTls(GroupKey group, String address) {
+        return withTls.contains(new Route(group, address));
     }
 
-    private void forget(String address) {
-        if (withTls.remove(address)) {
-            bytes -= bytesOf(address);
+    private void forget(Route route) {
+        if (withTls.remove(route)) {
+            bytes -= route.bytes();
         }
-    }
-
-    private static long bytesOf(String address) {
-        return BYTES_PER_ENTRY + 2L * address.length();
     }
 }

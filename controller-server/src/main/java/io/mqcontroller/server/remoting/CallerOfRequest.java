@@ -19,23 +19,25 @@ final class CallerOfRequest {
     private final Caller ofConnection;
     /** The user whose signature was right last on this connection: failures of other clients do not slow it down. */
     private String verifiedUser;
+    /** Whether the request that is being served came over the limit, and did not wait because it needs no signature. */
+    private boolean skippedWait;
 
     CallerOfRequest(AccessControl access, Caller ofConnection) {
         this.access = access;
         this.ofConnection = ofConnection;
     }
 
-    /** How long the check of this request's signature has to wait; 0: not at all. */
+    /** How long the check of this request's signature has to wait; 0: not at all. Called before {@link #of}. */
     long throttleMs(IncomingFrame frame) {
+        skippedWait = false;
         if (access.ignoresCredentials() || ofConnection.role().isPresent() || !frame.has(Field.ACCESS_KEY)) {
             return 0;
         }
         String user = textOf(frame, Field.ACCESS_KEY);
         long throttleMs =
                 user.equals(verifiedUser) || access.isFree(frame.code()) ? 0 : access.throttleMs(ofConnection, user);
-        return throttleMs == 0 || access.isExcused(ofConnection, RequestRights.of(frame), () -> claimOf(frame))
-                ? 0
-                : throttleMs;
+        skippedWait = throttleMs > 0 && access.isExcused(ofConnection, RequestRights.of(frame), () -> claimOf(frame));
+        return skippedWait ? 0 : throttleMs;
     }
 
     /** The replica for which a request speaks. A request for a new broker id speaks for none. */
@@ -81,6 +83,11 @@ final class CallerOfRequest {
         if (!textOf(frame, Field.ACCESS_KEY).equals(verifiedUser) && RequestSignature.isRight(frame, Secrets.SAMPLE)) {
             // It guesses nothing, so it is not throttled: an unconfigured mqadmin on a trusted host signs like this.
             return ofConnection.because("it is signed with the secret of RocketMQ's sample files, which is public");
+        }
+        if (skippedWait) {
+            // A check would tell the sender whether it has guessed right.
+            return ofConnection.because(
+                    "its signature was not checked, because this host has sent too many wrong ones");
         }
         Caller signed = access.proved(
                 ofConnection,

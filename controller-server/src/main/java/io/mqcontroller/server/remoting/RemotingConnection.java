@@ -1,11 +1,13 @@
 package io.mqcontroller.server.remoting;
 
 import io.mqcontroller.controller.api.ConnectionId;
+import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Limits;
 import io.mqcontroller.proto.config.GroupLimit;
 import io.mqcontroller.server.access.AccessControl;
 import io.mqcontroller.server.access.Caller;
 import io.mqcontroller.server.access.ConnectionOrigin;
+import io.mqcontroller.server.access.ReplicaClaim;
 import io.mqcontroller.server.access.Right;
 import io.mqcontroller.server.port.ClientText;
 import io.mqcontroller.server.port.FrameHandler;
@@ -81,7 +83,7 @@ final class RemotingConnection implements FrameHandler<IncomingFrame> {
         }
         boolean valid = router.serve(frame, this);
         if (valid) {
-            noteRoute(CallerOfRequest.addressOf(frame));
+            noteRoute(frame);
         }
         return valid;
     }
@@ -91,10 +93,16 @@ final class RemotingConnection implements FrameHandler<IncomingFrame> {
         return callers.throttleMs(frame);
     }
 
-    private void noteRoute(String address) {
-        if (!address.isEmpty() && !address.equals(brokerAddress)) {
+    private void noteRoute(IncomingFrame frame) {
+        String address = CallerOfRequest.addressOf(frame);
+        if (address.isEmpty() || address.equals(brokerAddress)) {
+            return;
+        }
+        // A heartbeat gets no answer, so the recorded hosts must tell whether the controller takes it.
+        ReplicaClaim claim = CallerOfRequest.claimOf(frame);
+        if (access.believes(origin.of(caller), claim)) {
             brokerAddress = address;
-            routes.came(address, ofConnection.encrypted());
+            routes.came(new GroupKey(claim.cluster(), claim.brokerName()), address, ofConnection.encrypted());
             access.plain().came(ofConnection, "broker at " + printable(address));
         }
     }

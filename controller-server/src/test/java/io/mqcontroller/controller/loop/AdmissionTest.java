@@ -18,6 +18,7 @@ import io.mqcontroller.controller.api.ControllerService.Register;
 import io.mqcontroller.controller.api.ControllerService.ReplicaRef;
 import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.api.WaitingHost;
+import io.mqcontroller.controller.config.AccessSettings.Demand;
 import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.decide.HostRules;
 import io.mqcontroller.controller.decide.RestoreMetadata;
@@ -34,6 +35,10 @@ import io.mqcontroller.controller.state.Origin.Trust;
 import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.proto.controller.StartingBroker;
 import io.mqcontroller.raft.core.Rejection;
+import io.mqcontroller.server.access.AccessControl;
+import io.mqcontroller.server.access.Caller;
+import io.mqcontroller.server.access.ConnectionOrigin;
+import io.mqcontroller.server.access.RemoteChannel;
 import io.mqcontroller.server.messages.AgentAnswers;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -45,6 +50,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which host may speak for which replica in protected mode. No host here is trusted unless a test says so. */
@@ -62,6 +68,7 @@ class AdmissionTest {
     /** Sends requests in the name of a replica. */
     private final class Sender {
         final BrokerId id;
+        GroupKey group = GROUP;
         final long number = ++connections;
         String address;
         Origin origin;
@@ -91,15 +98,15 @@ class AdmissionTest {
         }
 
         GroupRef ref() {
-            return new GroupRef(Optional.empty(), "g", connection());
+            return new GroupRef(Optional.empty(), group.brokerName(), connection());
         }
 
         Answer<?> apply() {
-            return h.ask(RequestHandler::applyBrokerId, new ApplyBrokerId(GROUP, id, address + ";1", connection()));
+            return h.ask(RequestHandler::applyBrokerId, new ApplyBrokerId(group, id, address + ";1", connection()));
         }
 
         Answer<?> register() {
-            return h.ask(RequestHandler::register, new Register(GROUP, id, address, "", agent, connection()));
+            return h.ask(RequestHandler::register, new Register(group, id, address, "", agent, connection()));
         }
 
         Answer<?> elect() {
@@ -128,7 +135,7 @@ class AdmissionTest {
 
         void beatAt(CoreHarness controller) {
             controller.deliver(new ControllerEvent.HeartbeatReceived(
-                    new Heartbeat(GROUP, id, address, epoch, maxOffset, maxOffset, 10_000, 1, connection())));
+                    new Heartbeat(group, id, address, epoch, maxOffset, maxOffset, 10_000, 1, connection())));
         }
 
         Answer<?> agentBeat() {
@@ -555,8 +562,107 @@ class AdmissionTest {
         assertEquals(List.of("10.0.0.1"), hostsOf(master));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "10.0.0.1:10911",
+                "10.0.0.1:010911",
+                "[::ffff:10.0.0.1]:10911",
+                "alias:10911",
+                "new:10911",
+                "127.0.0.1:10911"
+            })
+    void aStrangersGroupSendsNoRoleToAnotherGroupsBroker(String address) {
+        startPair();
+        h.deliver(new ControllerEvent.HostsResolved(Map.of("alias", List.of("10.0.0.1"))));
+        h.notified.clear();
+
+        Sender stranger = new Sender(1, STRANGER).at(address);
+        stranger.group = CoreHarness.key("x");
+        stranger.join();
+        stranger.elect().value();
+
+        assertEquals(List.of(), h.notified);
+    }
+
+    /** The stranger's claim of the address takes the notice away only from a broker that has nothing to show for its own. */
+    @ParameterizedTest
+    @CsvSource({
+        "10.0.0.2:10911, RESTRICTED, true",
+        "broker-a-1:10911, RESTRICTED, true",
+        "192.168.0.2:10911, RESTRICTED, false",
+        "behind-nat:10911, RESTRICTED, false",
+        "192.168.0.2:10911, TRUSTED, true",
+        "unresolved:10911, TRUSTED, true"
+    })
+    void anUnmodifiedBrokerIsToldOfItsRole(String address, Trust trust, boolean claimed) {
+        slave.at(address).origin = new Origin("10.0.0.2", trust, "");
+        startPair();
+        h.deliver(new ControllerEvent.HostsResolved(
+                Map.of("broker-a-1", List.of("10.0.0.2"), "behind-nat", List.of("192.168.0.2"))));
+        Sender other = new Sender(1, STRANGER).at(claimed ? address : "192.168.0.2:20911");
+        other.group = CoreHarness.key("x");
+        other.join();
+        h.notified.clear();
+
+        master.stop();
+
+        assertTrue(h.notified.stream().anyMatch(notice -> notice.startsWith(address)), h.notified::toString);
+    }
+
     @Test
-    void afterARestoreTheFirstElectionWaitsForAReplicaThatIsNewerThanTheSnapshot() throws IOException {
+    void aReadersHostIsNotTakenForAReplicas() {
+        agedPair();
+        Answer<?> located = h.ask(RequestHandler::locateAgent, new ReplicaRef(new Sender(9, STRANGER).ref(), slave.id));
+        assertTrue(located.message().contains("has no agent"), located.message());
+        assertEquals(List.of(), waiting());
+    }
+
+    @Test
+    void theGracePeriodBeginsNoAdmissions() {
+        master.origin = inGracePeriod("10.0.0.1");
+        slave.origin = inGracePeriod("10.0.0.2");
+        startPair();
+        CoreHarness follower = new CoreHarness();
+        follower.follow(CoreHarness.OTHER);
+        follower.deliver(new ControllerEvent.Committed(List.copyOf(h.raft.log)));
+        master.beatAt(follower);
+        relay(follower);
+
+        assertEquals(0, h.core.state().metadata().admissionsSinceWallMs());
+    }
+
+    @Test
+    void theGracePeriodKeepsRecordedHosts() {
+        agedPair();
+        Sender other = new Sender(1, STRANGER).at(master.address);
+        other.origin = inGracePeriod(STRANGER);
+        master.origin = inGracePeriod("10.0.0.1");
+
+        assertRejected(other.alter(1));
+        master.alter(1).value();
+    }
+
+    private static Origin inGracePeriod(String host) {
+        AccessControl access = RemoteChannel.accessIn(Demand.TRUE);
+        Caller caller = access.callerAt(new RemoteChannel(host));
+        return new ConnectionOrigin(access, caller, "").of(caller);
+    }
+
+    @Test
+    void strangersDelayTheFirstElectionAfterARestoreByTenMinutesAtMost() throws IOException {
+        restoredPair();
+        for (int round = 0; round < 30; round++) {
+            assertEquals(0, h.master("g"));
+            new Sender(7, "10.9.9." + round).beat();
+            pass(19_000);
+        }
+        running.add(new Sender(7, STRANGER));
+        pass(60_000);
+        assertEquals(1, h.master("g"));
+    }
+
+    private void restoredPair() throws IOException {
         agedPair();
         ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
         SnapshotCodec.write(
@@ -566,6 +672,11 @@ class AdmissionTest {
         h.nowMs = nowMs;
         h.deliver(new ControllerEvent.Restore(new ByteArrayInputStream(snapshot.toByteArray()), failure -> {}));
         h.lead(1);
+    }
+
+    @Test
+    void afterARestoreTheFirstElectionWaitsForAReplicaThatIsNewerThanTheSnapshot() throws IOException {
+        restoredPair();
         Sender newest = new Sender(3, "10.0.0.3");
         running.add(newest);
         running.forEach(sender -> {

@@ -74,7 +74,7 @@ class GracePeriodTest {
 
     @Test
     void anExcusedHostIsAsRestrictedAsInProtectedMode() {
-        assertEquals(Origin.Trust.RESTRICTED, originOf(ELSEWHERE).trust());
+        assertEquals(Origin.Trust.RESTRICTED_ONCE_BEGUN, originOf(ELSEWHERE).trust());
         assertTrue(originOf(Caller.unknown(false, "/127.0.0.1:5")).vouched());
         assertTrue(originOf(ELSEWHERE.as(UserRole.BROKER, "inner", Caller.Proof.SECRET))
                 .vouched());

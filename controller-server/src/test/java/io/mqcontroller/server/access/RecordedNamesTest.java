@@ -32,13 +32,14 @@ class RecordedNamesTest implements TrustedHosts.Resolver {
     }
 
     @Test
-    void resolvesOnlyTheNamesOfReplicasWithoutARecordedHost() {
+    void resolvesAllNamesButThoseOfAgentsWithARecordedHost() {
         List<MetadataRecord> records = new ArrayList<>(List.of(new MetadataRecord.GroupCreated(GROUP, 1, 0, 0)));
         for (String host : List.of("bound", "10.0.0.1", "name", "gone", "[fd00::1]")) {
-            records.add(
-                    new MetadataRecord.ReplicaAdded(GROUP, new BrokerId(records.size()), host + ":1", "", 9, false));
+            records.add(new MetadataRecord.ReplicaAdded(
+                    GROUP, new BrokerId(records.size()), host + ":1", "", 9, host.equals("bound")));
         }
         records.add(new MetadataRecord.ReplicaBound(GROUP, new BrokerId(1), new Binding(List.of("10.0.0.7"), "")));
+        records.add(new MetadataRecord.ReplicaBound(GROUP, new BrokerId(3), new Binding(List.of("10.0.0.8"), "")));
         List<Map<String, List<String>>> told = new ArrayList<>();
         try (RecordedNames names = new RecordedNames(() -> ClusterMetadata.EMPTY.replayAll(records), this, told::add)) {
             names.lookUp();

@@ -3,9 +3,11 @@ package io.mqcontroller.server.remoting;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.controller.api.ControllerService.Heartbeat;
 import io.mqcontroller.controller.config.AccessSettings;
 import io.mqcontroller.controller.config.AccessSettings.Demand;
 import io.mqcontroller.controller.config.UserRole;
+import io.mqcontroller.controller.state.Origin.Trust;
 import io.mqcontroller.server.access.AccessControl;
 import io.mqcontroller.server.access.AccessObserver;
 import io.mqcontroller.server.access.Enforcement;
@@ -116,6 +118,26 @@ class SignedRequestsTest {
                 SUCCESS,
                 codeOf(RequestSignature.sign(Answer.of(RequestCode.GET_METADATA_INFO, ""), "alice", "of-alice")));
         assertTrue(connection.history.all().isEmpty());
+    }
+
+    @Test
+    void afterManyWrongSignaturesARequestThatNeedsNoneCountsAsUnsigned() {
+        connection = connect(Demand.PROTECTED, "203.0.113.9");
+        for (int i = 0; i < 11; i++) {
+            assertEquals(SUCCESS, codeOf(RequestSignature.sign(heartbeat(), "inner", "guess " + i)));
+        }
+        assertEquals(Trust.RESTRICTED, trustOfRightSignature());
+
+        nowMs.set(100);
+        assertEquals(Trust.TRUSTED, trustOfRightSignature());
+    }
+
+    private Trust trustOfRightSignature() {
+        assertEquals(SUCCESS, codeOf(RequestSignature.sign(heartbeat(), "inner", "of-brokers")));
+        return ((Heartbeat) connection.service.calls.getLast())
+                .connection()
+                .origin()
+                .trust();
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
+import io.mqcontroller.controller.mastership.Admissions;
 import io.mqcontroller.controller.mastership.Drains;
 import io.mqcontroller.controller.mastership.Elections;
 import io.mqcontroller.controller.mastership.FlappingBrake;
@@ -51,6 +52,7 @@ final class CommittedRecords {
     private final LogContradictions logs;
     private final SlaveLags lags;
     private final RoleAnnouncer announcer;
+    private final Admissions admissions;
     private final HistoryWriter history;
     private final ControllerObserver observer;
 
@@ -74,6 +76,7 @@ final class CommittedRecords {
             LogContradictions logs,
             SlaveLags lags,
             RoleAnnouncer announcer,
+            Admissions admissions,
             HistoryWriter history,
             ControllerObserver observer) {
         this.clock = clock;
@@ -90,6 +93,7 @@ final class CommittedRecords {
         this.logs = logs;
         this.lags = lags;
         this.announcer = announcer;
+        this.admissions = admissions;
         this.history = history;
         this.observer = observer;
     }
@@ -121,6 +125,9 @@ final class CommittedRecords {
             if (effect.own() || clock.nowMs() >= caughtUpAtMs) {
                 effect.records().forEach(record -> brake.onCommitted(record, effect.before()));
             }
+            if (!effect.own() && clock.nowMs() >= caughtUpAtMs) {
+                effect.records().forEach(record -> noteNewGroup(record, effect.before()));
+            }
             effect.records().forEach(record -> compareLogs(record, effect.before()));
             effect.records().forEach(record -> onEffect(record, effect));
         }
@@ -148,6 +155,13 @@ final class CommittedRecords {
             LOG.info("event=master_lease_recorded lease_ms={}", changed.leaseMs());
         } else if (record instanceof MetadataRecord.GroupRemoved removed) {
             LOG.info("event=group_removed group={} kept={}", removed.group(), removed.tombstone());
+        }
+    }
+
+    private void noteNewGroup(MetadataRecord record, ClusterMetadata before) {
+        if (record instanceof MetadataRecord.ReplicaAdded added
+                && before.group(added.group()).isEmpty()) {
+            admissions.onGroupCreated(added);
         }
     }
 

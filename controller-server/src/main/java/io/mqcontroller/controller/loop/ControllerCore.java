@@ -259,6 +259,7 @@ public final class ControllerCore {
                 logs,
                 lags,
                 announcer,
+                admissions,
                 this.history,
                 observer);
         leaderTasks = List.of(

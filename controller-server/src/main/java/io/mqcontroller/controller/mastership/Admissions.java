@@ -24,6 +24,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +42,7 @@ public final class Admissions implements LeaderTask {
     private static final int MAX_ADMITTED_HOSTS = 64;
     private static final int MAX_EARLY_GROUPS = 1_000;
     private static final long LOG_INTERVAL_MS = 1_000;
+    private static final Pattern TIME_IN_CHECK_CODE = Pattern.compile(";(\\d{1,18})(?!\\d)");
 
     /** A record that fails takes the heartbeats of its batch with it, so a full disk is not tried with each of them. */
     private static final long DISK_FULL_PAUSE_MS = 60_000;
@@ -165,8 +168,8 @@ public final class Admissions implements LeaderTask {
         liveness.waiting().remove(key, origin.host());
         Optional<BrokerGroup> group = log.group(key);
         if (!hasBegun()) {
-            if (group.isEmpty() && earlyGroups.size() < MAX_EARLY_GROUPS) {
-                earlyGroups.put(key, Admission.ofNewGroup(clock.wallMs()));
+            if (group.isEmpty()) {
+                noteEarlyGroup(key, clock.wallMs());
             }
             return decision;
         }
@@ -181,6 +184,23 @@ public final class Admissions implements LeaderTask {
             records.add(new MetadataRecord.ReplicaBound(key, id, binding));
         }
         return Decision.of(records, accepted.result());
+    }
+
+    /**
+     * Notes a group that another leader has just created with this replica, in case this controller leads when admissions begin. The time
+     * in the check code keeps an old entry that arrives late from opening its group.
+     */
+    public void onGroupCreated(MetadataRecord.ReplicaAdded first) {
+        Matcher time = TIME_IN_CHECK_CODE.matcher(first.registerCheckCode());
+        if (!hasBegun() && time.find()) {
+            noteEarlyGroup(first.group(), Math.min(Long.parseLong(time.group(1)), clock.wallMs()));
+        }
+    }
+
+    private void noteEarlyGroup(GroupKey key, long createdWallMs) {
+        if (earlyGroups.size() < MAX_EARLY_GROUPS) {
+            earlyGroups.put(key, Admission.ofNewGroup(createdWallMs));
+        }
     }
 
     /** Records the host and the secret of a heartbeat that has been taken in, if they are new. */
@@ -285,7 +305,6 @@ public final class Admissions implements LeaderTask {
     @Override
     public void onFollowing() {
         readyWallMs = 0;
-        earlyGroups.clear();
         liveness.waiting().clear();
     }
 }

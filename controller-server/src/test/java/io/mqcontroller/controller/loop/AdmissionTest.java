@@ -211,7 +211,13 @@ class AdmissionTest {
     private void pairFromBeforeTheUpgrade() {
         h.raft.allKnow = false;
         h.deliver();
+        Origin ofMaster = master.origin;
+        Origin ofSlave = slave.origin;
+        master.origin = Origin.INTERNAL;
+        slave.origin = Origin.INTERNAL;
         startPair();
+        master.origin = ofMaster;
+        slave.origin = ofSlave;
         h.follow(CoreHarness.OTHER);
         h.raft.allKnow = true;
         h.lead(2);
@@ -546,6 +552,38 @@ class AdmissionTest {
         h.raft.allKnow = true;
         pass(2 * HostRules.TRANSITION_MS);
         slave.join();
+    }
+
+    @Test
+    void thatHourSurvivesALeadersLossOfItsMajority() {
+        h.raft.allKnow = false;
+        master.join();
+        h.follow(CoreHarness.OTHER);
+        h.raft.allKnow = true;
+        h.lead(2);
+        slave.join();
+    }
+
+    /** What a follower is sent at its start, or late, may be years old. */
+    @ParameterizedTest
+    @CsvSource({"0, false", "30000, true", "7200000, false"})
+    void theNextLeaderGrantsThatHourIfItSawTheGroupBeingCreated(long learnedAfterMs, boolean granted) {
+        h.raft.allKnow = false;
+        master.join();
+        CoreHarness next = new CoreHarness();
+        next.follow(CoreHarness.OTHER);
+        next.pass(Math.min(learnedAfterMs, 30_000));
+        next.nowMs += Math.max(0, learnedAfterMs - 30_000);
+        next.raft.log.addAll(h.raft.log);
+        next.deliver(new ControllerEvent.Committed(List.copyOf(h.raft.log)));
+        h = next;
+        h.lead(2);
+
+        if (granted) {
+            slave.join();
+        } else {
+            assertRejected(slave.apply(), "first hour is over");
+        }
     }
 
     @Test

@@ -14,12 +14,15 @@ import java.util.regex.Pattern;
  * Encodes the PROXY protocol header that begins each forwarded connection, so that the master applies its address rules to the client.
  *
  * @param source the address that the client would have at the master: the one in its own PROXY header, or else {@code peer}
- * @param peer the other end of the client's socket, which RocketMQ stores as a message's {@code bornHost}
+ * @param peer the other end of the client's socket, which RocketMQ stores as a message's {@code bornHost}. It is empty behind
+ *     another forwarder: that one's address would lend its trust to the client, and any client can forge its report.
  */
-public record ProxyHeader(InetSocketAddress source, InetSocketAddress peer) {
+public record ProxyHeader(InetSocketAddress source, Optional<InetSocketAddress> peer) {
     /** The type of the TLV that holds {@code peer} as text and marks a connection as forwarded. It is in the range for applications. */
     public static final int PEER_TLV = 0xE7;
 
+    private static final String NO_PEER = "unknown";
+    private static final int TLV_FIXED_BYTES = 1 + Short.BYTES;
     private static final byte[] V1 = "PROXY".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] V2 = "\r\n\r\n\0\r\nQUIT\n".getBytes(StandardCharsets.US_ASCII);
     private static final int V1_MAX_BYTES = 107;
@@ -33,11 +36,17 @@ public record ProxyHeader(InetSocketAddress source, InetSocketAddress peer) {
     private static final Pattern IP_LITERAL =
             Pattern.compile(OCTET + "(\\." + OCTET + "){3}|\\p{XDigit}*:[\\p{XDigit}:.]*");
 
+    public ProxyHeader(InetSocketAddress source, InetSocketAddress peer) {
+        this(source, Optional.of(peer));
+    }
+
     /** The header in version 2. Brokers do not check the destination, so it is the wildcard address. */
     public byte[] encode() {
         byte[] address = source.getAddress().getAddress();
-        byte[] tlv = (peer.getAddress().getHostAddress() + ":" + peer.getPort()).getBytes(StandardCharsets.US_ASCII);
-        int length = 2 * (address.length + Short.BYTES) + 1 + Short.BYTES + tlv.length;
+        byte[] tlv = peer.map(socket -> socket.getAddress().getHostAddress() + ":" + socket.getPort())
+                .orElse(NO_PEER)
+                .getBytes(StandardCharsets.US_ASCII);
+        int length = 2 * (address.length + Short.BYTES) + TLV_FIXED_BYTES + tlv.length;
         return ByteBuffer.allocate(V2_FIXED_BYTES + length)
                 .put(V2)
                 .put((byte) V2_PROXY)
@@ -127,11 +136,25 @@ public record ProxyHeader(InetSocketAddress source, InetSocketAddress peer) {
             return Optional.of(new ProxyHeader(peer, peer));
         }
         int port = Short.toUnsignedInt(header.get(address).getShort(V2_FIXED_BYTES + 2 * address.length));
+        int addressBytes = 2 * (address.length + Short.BYTES);
+        boolean forwarded = hasPeerTlv(header.slice(V2_FIXED_BYTES + addressBytes, length - addressBytes));
         try {
-            return Optional.of(claiming(new InetSocketAddress(InetAddress.getByAddress(address), port), peer));
+            ProxyHeader claimed = claiming(new InetSocketAddress(InetAddress.getByAddress(address), port), peer);
+            return Optional.of(forwarded ? new ProxyHeader(claimed.source(), Optional.empty()) : claimed);
         } catch (UnknownHostException impossible) {
             throw new AssertionError(impossible);
         }
+    }
+
+    private static boolean hasPeerTlv(ByteBuffer tlvs) {
+        int at = 0;
+        while (at + TLV_FIXED_BYTES <= tlvs.limit()) {
+            if (Byte.toUnsignedInt(tlvs.get(at)) == PEER_TLV) {
+                return true;
+            }
+            at += TLV_FIXED_BYTES + Short.toUnsignedInt(tlvs.getShort(at + 1));
+        }
+        return false;
     }
 
     /** A broker ignores a source without a port, and would then see the forwarding machine. */

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.companion;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.InetSocketAddress;
 import java.net.ProtocolException;
@@ -35,6 +36,7 @@ class ProxyHeaderTest {
         "PROXY UNKNOWN, 10.9.9.9:99",
         "21 11 000c 0a010203 0a000001 1267 2a9f, 10.1.2.3:4711",
         "21 11 0010 0a010203 0a000001 1267 2a9f e1000141, 10.1.2.3:4711",
+        "21 11 0011 0a010203 0a000001 1267 2a9f e1ffffe700, 10.1.2.3:4711",
         "21 11 000c 0a010203 0a000001 0000 2a9f, 10.9.9.9:99",
         "20 11 000c 0a010203 0a000001 1267 2a9f, 10.9.9.9:99",
         "21 00 0000, 10.9.9.9:99"
@@ -73,8 +75,15 @@ class ProxyHeaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"10.1.2.3:4711", "[fe80::1%7]:65535"})
-    void aHeaderSurvivesASecondForwarder(String source) throws ProtocolException {
-        ProxyHeader header = new ProxyHeader(address(source), PEER);
-        assertEquals(Optional.of(header), ProxyHeader.forClient(PEER, ByteBuffer.wrap(header.encode())));
+    void aFurtherForwarderKeepsTheSourceAndNamesNoClient(String source) throws ProtocolException {
+        ProxyHeader header = new ProxyHeader(address(source), address("10.7.7.7:77"));
+        for (int forwarder = 2; forwarder <= 3; forwarder++) {
+            header = ProxyHeader.forClient(PEER, ByteBuffer.wrap(header.encode()))
+                    .orElseThrow();
+
+            assertEquals(address(source), header.source());
+            String sent = new String(header.encode(), StandardCharsets.ISO_8859_1);
+            assertTrue(sent.endsWith((char) ProxyHeader.PEER_TLV + "\0\7unknown"), sent);
+        }
     }
 }

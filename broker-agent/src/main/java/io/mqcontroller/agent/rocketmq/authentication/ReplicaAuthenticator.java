@@ -108,6 +108,11 @@ public sealed class ReplicaAuthenticator {
         return announced.filter(mode -> mode != ReplicationTlsMode.OFF).orElseGet(() -> replicas.tlsOf(masterId));
     }
 
+    /** See {@link ReplicaQuestions#replicationAddress}. */
+    public Optional<String> replicationAddressOf(String master) throws InterruptedException {
+        return askReplica.replicationAddress(master);
+    }
+
     /** Whether a replica that was accepted has been removed from the group since. */
     public boolean isRemoved(long brokerId) {
         return replicas.find(brokerId).isEmpty();

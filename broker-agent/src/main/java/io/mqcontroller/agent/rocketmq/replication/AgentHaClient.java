@@ -71,6 +71,9 @@ class AgentHaClient extends WakeableHaClient {
     private volatile Optional<Link> encrypted = Optional.empty();
 
     private volatile Assigned assigned = new Assigned(0, "", "");
+    /** As {@link #assigned}, with the master's own word where the controllers know no replication address. For the client's thread. */
+    private Assigned expected = assigned;
+
     private volatile HaHandshake handshake;
     /** Empty before the handshake of a connection is over. */
     private Optional<CopyCheck> copied = Optional.empty();
@@ -151,8 +154,35 @@ class AgentHaClient extends WakeableHaClient {
         assigned = new Assigned(id, address, haAddress);
     }
 
+    /**
+     * Asks an unmodified master for its replication address, which any client could replace in its route. The route serves only until
+     * the master has responded. Returns false if the master does not lead yet.
+     */
+    private boolean confirmHaAddress() {
+        Assigned now = assigned;
+        if (now.address().isEmpty() || !now.haAddress().isEmpty()) {
+            expected = now;
+            return true;
+        }
+        String earlier = expected.address().equals(now.address()) ? expected.haAddress() : "";
+        try {
+            Optional<String> named = rules.get().replicationAddressOf(now.address());
+            if (named.filter(String::isEmpty).isPresent()) {
+                return false;
+            }
+            expected = new Assigned(now.id(), now.address(), named.orElse(earlier));
+        } catch (InterruptedException stopped) {
+            return false;
+        }
+        if (!expected.haAddress().isEmpty()) {
+            updateHaMasterAddress(expected.haAddress());
+        }
+        return true;
+    }
+
     private boolean isConnectedAsAssigned() throws IOException {
-        String haAddress = assigned.haAddress();
+        String named = assigned.haAddress();
+        String haAddress = named.isEmpty() ? expected.haAddress() : named;
         return haAddress.isEmpty()
                 || NetworkUtil.string2SocketAddress(haAddress)
                         .equals(StoreInternals.socketOf(this).getRemoteAddress());
@@ -163,7 +193,8 @@ class AgentHaClient extends WakeableHaClient {
         encrypted = Optional.empty();
         try {
             boolean encrypts = tls.appliesTo(rules.get().tlsOfMaster(masterId, preparation.masterTls()));
-            if (super.connectMaster()
+            if (interruptibly(this::confirmHaAddress)
+                    && super.connectMaster()
                     && isConnectedAsAssigned()
                     && (!encrypts || interruptibly(() -> encrypt(tls, address)))) {
                 return true;

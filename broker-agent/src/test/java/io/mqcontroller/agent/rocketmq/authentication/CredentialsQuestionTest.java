@@ -11,6 +11,7 @@ import io.netty.channel.ChannelHandlerContext;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import org.apache.rocketmq.remoting.exception.RemotingConnectException;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -60,6 +61,19 @@ class CredentialsQuestionTest {
                 .getBytes(StandardCharsets.UTF_8));
         return ReplicaQuestions.through(FakePeers.of(request -> response), GROUP)
                 .replicationHosts("replica");
+    }
+
+    @Test
+    void onlyAMasterNamesItsReplicationAddress() throws InterruptedException {
+        RemotingCommand response = RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
+        ReplicaQuestions questions = ReplicaQuestions.through(FakePeers.of(request -> response), GROUP);
+        assertEquals(Optional.of(""), questions.replicationAddress("replica"));
+
+        response.addExtField("masterHaAddress", "192.0.2.7:10912");
+        assertEquals(Optional.of("192.0.2.7:10912"), questions.replicationAddress("replica"));
+
+        response.setCode(ResponseCode.NO_PERMISSION);
+        assertEquals(Optional.empty(), questions.replicationAddress("replica"));
     }
 
     @Test

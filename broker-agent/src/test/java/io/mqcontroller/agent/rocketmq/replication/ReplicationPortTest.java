@@ -9,6 +9,7 @@ import io.mqcontroller.agent.rocketmq.authentication.BrokerCredentials;
 import io.mqcontroller.agent.rocketmq.authentication.CredentialsQuestion.Answer;
 import io.mqcontroller.agent.rocketmq.authentication.KnownReplicas;
 import io.mqcontroller.agent.rocketmq.authentication.ReplicaAuthenticator;
+import io.mqcontroller.agent.rocketmq.authentication.ReplicaQuestions;
 import io.mqcontroller.agent.rocketmq.link.ReplicationTls;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import java.io.IOException;
@@ -31,6 +32,7 @@ class ReplicationPortTest extends StoreScenario {
     private static final String SECRET = "{\"accessKey\":\"inner\",\"secretKey\":\"right\"}";
 
     private volatile List<ReplicaView> known = List.of(view(1, true), view(2, true), view(3, false));
+    private volatile Optional<String> namedByMaster = Optional.empty();
 
     private static ReplicaView view(long id, boolean agent) {
         return new ReplicaView(id, "127.0.0.1:1", "", true, agent);
@@ -49,7 +51,17 @@ class ReplicationPortTest extends StoreScenario {
                         new GroupIdentity("c", "a"),
                         ReplicationTls.off(),
                         new KnownReplicas(() -> known),
-                        address -> Answer.AUTHENTICATES));
+                        new ReplicaQuestions() {
+                            @Override
+                            public Answer authenticates(String address) {
+                                return Answer.AUTHENTICATES;
+                            }
+
+                            @Override
+                            public Optional<String> replicationAddress(String address) {
+                                return namedByMaster;
+                            }
+                        }));
     }
 
     private static List<Long> connectedTo(StoreReplica master) {
@@ -197,6 +209,36 @@ class ReplicationPortTest extends StoreScenario {
                 assertEquals(-1, connection.getInputStream().read());
             }
         }
+    }
+
+    @Test
+    void anUnmodifiedMastersOwnWordOverrulesItsRoute() throws Exception {
+        StoreReplica master = replica(1, "");
+        StoreReplica slave = replica(2, "");
+        master.lead(1, Set.of(1L));
+        master.write("message", 10);
+        namedByMaster = Optional.of(haAddressOf(master));
+        try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            slave.followByRoute(master, 1, "127.0.0.1:" + other.getLocalPort());
+
+            slave.awaitAllOf(master);
+        }
+    }
+
+    @Test
+    void theRouteServesIfAnUnmodifiedMasterRejectsTheQuestion() throws Exception {
+        StoreReplica master = replica(1, "");
+        StoreReplica slave = replica(2, "");
+        master.lead(1, Set.of(1L));
+        master.write("message", 10);
+
+        slave.followByRoute(master, 1, haAddressOf(master));
+
+        slave.awaitAllOf(master);
+    }
+
+    private static String haAddressOf(StoreReplica master) {
+        return "127.0.0.1:" + master.store().getMessageStoreConfig().getHaListenPort();
     }
 
     private static Socket connect(StoreReplica master) throws IOException {

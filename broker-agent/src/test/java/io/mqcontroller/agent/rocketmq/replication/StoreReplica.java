@@ -399,6 +399,14 @@ public final class StoreReplica implements AutoCloseable {
         roles.becomeSlave(new SlaveRole(id, epoch, master.id, master.address(), "127.0.0.1:" + haPort));
     }
 
+    /** As a slave of an unmodified master, whose replication address the controllers do not know. */
+    void followByRoute(StoreReplica master, int epoch, String haAddressInRoute) throws Exception {
+        host.master = master.host;
+        roles.becomeSlave(new SlaveRole(id, epoch, master.id, master.address(), ""));
+        store.updateHaMasterAddress(haAddressInRoute);
+        roles.connectNow();
+    }
+
     /** For its next connection. */
     void copyFrom(int haPort) {
         roles.followHaAddress("127.0.0.1:" + haPort);

@@ -27,7 +27,10 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Guards the requests that can weaken a broker or reveal its users' passwords, where no broker ACL does. They need a trusted host, or the
- * signature of the brokers or of a super user. Every key counts as weakening, because hundreds of them can lose messages.
+ * signature of a super user. Every key counts as weakening, because hundreds of them can lose messages.
+ *
+ * <p>The brokers' own signature counts only from a trusted host or a replica's. It omits the request code, and a broker signs its calls to
+ * any address that a client has registered at a name server.
  */
 @NullMarked
 public final class AdminRequestGuard implements RequestPipeline {
@@ -49,6 +52,8 @@ public final class AdminRequestGuard implements RequestPipeline {
     private enum Kind {
         CHANGE("UPDATE_BROKER_CONFIG SWITCH_TIMER_ENGINE RESET_MASTER_FLUSH_OFFSET"
                 + " DELETE_EXPIRED_COMMITLOG CLEAN_EXPIRED_CONSUMEQUEUE CLEAN_UNUSED_TOPIC"),
+        /** With {@code enableSlaveActingMaster}, a returning master tells its slaves where to replicate from. */
+        MASTER_ADDRESS("EXCHANGE_BROKER_HA_INFO"),
         /** These would take effect when the ACL is enabled, and a new super user could sign. */
         USER_CHANGE(
                 "AUTH_CREATE_USER AUTH_UPDATE_USER AUTH_DELETE_USER AUTH_CREATE_ACL AUTH_UPDATE_ACL AUTH_DELETE_ACL"),
@@ -101,18 +106,24 @@ public final class AdminRequestGuard implements RequestPipeline {
                     "only a replica's process gets the users; give it this broker's innerClientAuthenticationCredentials");
         }
         Guarded row = guarded.get(request.getCode());
-        if (row == null || isSigned(request)) {
+        if (row == null || onlyAsks(row, request)) {
+            return;
+        }
+        // The brokers' user is a super user too.
+        boolean ofBrokers = credentials.haveSigned(request);
+        if (!ofBrokers && isSignedBySuperUser(request)) {
             return;
         }
         Channel channel = ctx.channel();
         InetAddress socket = AddressRanges.addressOf(channel.remoteAddress())
                 .orElseThrow(() -> new AbortProcessException(ResponseCode.NO_PERMISSION, "the connection has closed"));
-        if (row.kind() == Kind.PASSWORDS && credentials.areConfigured()) {
+        if (row.kind() == Kind.PASSWORDS && credentials.areConfigured() && !ofBrokers) {
             // The other users of a trusted host must not learn the brokers' secret either.
             throw rejection(row, socket, "its response has passwords", SIGN);
         }
         boolean forwarded = ForwardedConnection.isForwarded(channel);
-        boolean openToReplicas = forwarded || row.kind() == Kind.PASSWORDS;
+        boolean openToReplicas =
+                ofBrokers || forwarded || row.kind() == Kind.PASSWORDS || row.kind() == Kind.MASTER_ADDRESS;
         if (!openToReplicas || !replicas.isFromAny(channel)) {
             requireTrust(row, socket);
         }
@@ -121,7 +132,7 @@ public final class AdminRequestGuard implements RequestPipeline {
             InetAddress client = ForwardedConnection.clientOf(channel)
                     .map(InetSocketAddress::getAddress)
                     .orElseThrow(() -> rejection(row, socket, "its forwarder names no client", "connect directly"));
-            if (!client.equals(socket)) {
+            if (!client.equals(socket) && !(ofBrokers && replicas.hasHost(client))) {
                 requireTrust(row, client);
             }
         }
@@ -141,13 +152,18 @@ public final class AdminRequestGuard implements RequestPipeline {
         }
     }
 
-    private boolean isSigned(RemotingCommand request) {
-        return credentials.haveSigned(request)
-                || (BrokerCredentials.namesUser(request)
-                        && Optional.ofNullable(request.getExtFields().get(BrokerCredentials.ACCESS_KEY))
-                                .flatMap(superUsers)
-                                .filter(user -> new BrokerCredentials(List.of(user)).haveSigned(request))
-                                .isPresent());
+    private static boolean onlyAsks(Guarded row, RemotingCommand request) {
+        return row.kind() == Kind.MASTER_ADDRESS
+                && (request.getExtFields() == null
+                        || request.getExtFields().get(ReplicaQuestions.MASTER_HA_ADDRESS) == null);
+    }
+
+    private boolean isSignedBySuperUser(RemotingCommand request) {
+        return BrokerCredentials.namesUser(request)
+                && Optional.ofNullable(request.getExtFields().get(BrokerCredentials.ACCESS_KEY))
+                        .flatMap(superUsers)
+                        .filter(user -> new BrokerCredentials(List.of(user)).haveSigned(request))
+                        .isPresent();
     }
 
     private void requireTrust(Guarded row, InetAddress host) {

@@ -75,14 +75,15 @@ public final class AgentRequestGuard implements RequestPipeline {
         }
         AddressRanges.addressOf(channel.remoteAddress())
                 .ifPresent(source -> PeerToken.digestIn(request).ifPresent(token -> replicas.onToken(token, source)));
-        if (!noteIfSigned(channel, request)) {
-            checkUnsigned(channel, request);
+        // Without an ACL, any client can obtain a signature: see AdminRequestGuard.
+        if (!noteIfSigned(channel, request) || !checksClients.getAsBoolean()) {
+            checkSource(channel, request);
         }
         ofAgents.execute(ctx, request);
         PeerToken.removeFrom(request);
     }
 
-    private void checkUnsigned(Channel channel, RemotingCommand request) {
+    private void checkSource(Channel channel, RemotingCommand request) {
         if (checksClients.getAsBoolean()) {
             if (credentials.areConfigured()) {
                 throw rejection(channel, request, ResponseCode.NO_PERMISSION, NOT_SIGNED);

@@ -54,6 +54,14 @@ public final class KnownReplicas {
                     ? new Known(next, next.haAddress().isEmpty() ? haAddress : next.haAddress(), reported, provenHosts)
                     : new Known(next, next.haAddress(), reported, new LinkedHashSet<>());
         }
+
+        /**
+         * Whether only a signature can identify this replica behind NAT: it is unmodified, or its agent has no token. A signature can be
+         * replayed, but without an ACL such a broker shows the secret itself to any client.
+         */
+        boolean needsSignature() {
+            return !view.agent() || (view.alive() && profile.tokenDigest().isEmpty());
+        }
     }
 
     /** Trusts no other host. */
@@ -153,6 +161,13 @@ public final class KnownReplicas {
         return found.isPresent();
     }
 
+    /** Whether this is the machine of any replica. */
+    boolean hasHost(InetAddress host) {
+        return all().stream()
+                .anyMatch(replica ->
+                        hasUsed(replica, host) || listensAt(replica, host, InetAddress.getLoopbackAddress()));
+    }
+
     /** @param local this end of the connection */
     boolean isFrom(long brokerId, InetAddress remote, InetAddress local) {
         return withId(all(), brokerId)
@@ -161,7 +176,7 @@ public final class KnownReplicas {
     }
 
     private synchronized boolean hasUsed(Known replica, InetAddress source) {
-        return signingHosts.contains(source)
+        return (replica.needsSignature() && signingHosts.contains(source))
                 || replica.provenHosts.contains(source)
                 || replica.view.sourceHosts().stream()
                         .flatMap(host -> AddressRanges.literal(host).stream())

@@ -23,6 +23,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.rocketmq.common.AbortProcessException;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -124,14 +125,36 @@ class AdminRequestGuardTest {
     }
 
     @Test
-    void theBrokersAndSuperUsersSignFromAnywhere() {
+    void superUsersSignFromAnywhere() {
         credentials = List.of(INNER);
         for (int code : List.of(UPDATE, RequestCode.AUTH_LIST_USER)) {
-            assertServed(from(STRANGER), signed(code, INNER));
             assertServed(from(STRANGER), signed(code, ADMIN));
             rejection(from(STRANGER), signed(code, new User(ADMIN.name(), "guessed")));
             rejection(from(STRANGER), signed(code, new User("application", "its-secret")));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {UPDATE, RequestCode.DELETE_EXPIRED_COMMITLOG, RequestCode.AUTH_LIST_USER})
+    void theBrokersSignatureCountsOnlyFromAReplicaOrATrustedHost(int code) {
+        credentials = List.of(INNER);
+        for (String host : List.of(OWN, REPLICA, WORKSTATION)) {
+            assertServed(from(host), signed(code, INNER));
+            assertServed(forwarded(CONTROLLER, host), signed(code, INNER));
+        }
+
+        assertTrue(rejection(from(STRANGER), signed(code, INNER)).contains("trustedHosts LIST," + STRANGER));
+        rejection(forwarded(REPLICA, STRANGER), signed(code, INNER));
+    }
+
+    @Test
+    void aStrangerMayAskForTheReplicationAddressButNotSetIt() {
+        RemotingCommand exchange = request(RequestCode.EXCHANGE_BROKER_HA_INFO);
+        assertServed(from(STRANGER), exchange);
+
+        exchange.addExtField("masterHaAddress", STRANGER + ":10912");
+        assertServed(from(REPLICA), exchange);
+        rejection(from(STRANGER), exchange);
     }
 
     @ParameterizedTest
@@ -180,7 +203,10 @@ class AdminRequestGuardTest {
         new AdminRequestGuard(
                         acl,
                         new BrokerCredentials(credentials),
-                        name -> Optional.of(ADMIN).filter(user -> user.name().equals(name)),
+                        // RocketMQ stores the brokers' user as a super user.
+                        name -> Stream.of(ADMIN, INNER)
+                                .filter(user -> user.name().equals(name))
+                                .findAny(),
                         new KnownReplicas(() -> List.of(SLAVE)),
                         trust)
                 .execute(channel.pipeline().firstContext(), request);

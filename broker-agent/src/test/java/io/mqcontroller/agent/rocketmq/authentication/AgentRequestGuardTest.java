@@ -171,6 +171,45 @@ class AgentRequestGuardTest {
     }
 
     @Test
+    void withoutAnAclASignatureDoesNotStandInForAToken() throws Exception {
+        checksClients = false;
+        PeerProfile profile = new PeerProfile(Optional.empty(), PeerToken.OWN_DIGEST);
+        view = List.of(
+                new ReplicaView(2, REPLICA + ":10911", "", true, true, "", List.of(), profile),
+                replica(3, /* alive= */ false, /* agent= */ true));
+
+        execute(from(ELSEWHERE), signed(RequestCode.GET_ALL_TOPIC_CONFIG, INNER.name(), SIGNATURE));
+        assertFalse(replicas.isFromAny(from(ELSEWHERE)));
+        failure(from(ELSEWHERE), signed(CODE, INNER.name(), SIGNATURE));
+
+        execute(from(REPLICA), signed(CODE, INNER.name(), SIGNATURE));
+        execute(from(TRUSTED), signed(CODE, INNER.name(), SIGNATURE));
+        assertEquals(List.of("client", "agent", "agent"), stages);
+    }
+
+    @Test
+    void aSignatureSpeaksOnlyForTheReplicasThatHaveNoToken() throws Exception {
+        checksClients = false;
+        PeerProfile profile = new PeerProfile(Optional.empty(), PeerToken.OWN_DIGEST);
+        view = List.of(
+                new ReplicaView(2, REPLICA + ":10911", "", true, true, "", List.of(), profile),
+                replica(3, /* alive= */ false, /* agent= */ false),
+                replica(4, /* alive= */ true, /* agent= */ true));
+
+        execute(from(ELSEWHERE), signed(RequestCode.GET_ALL_TOPIC_CONFIG, INNER.name(), SIGNATURE));
+
+        InetAddress source = InetAddress.ofLiteral(ELSEWHERE);
+        InetAddress local = InetAddress.ofLiteral("192.0.2.1");
+        assertFalse(replicas.isFrom(2, source, local));
+        assertTrue(replicas.isFrom(3, source, local));
+        assertTrue(replicas.isFrom(4, source, local));
+    }
+
+    private static ReplicaView replica(long id, boolean alive, boolean agent) {
+        return new ReplicaView(id, "192.0.2." + id + ":10911", "", alive, agent);
+    }
+
+    @Test
     void aRemovedReplicaLosesItsOpenConnection() throws Exception {
         checksClients = false;
         EmbeddedChannel connection = from(REPLICA);

@@ -4,9 +4,12 @@ import io.mqcontroller.proto.config.Addresses;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /** Resolves an address when it is used, because a name can move. */
@@ -26,6 +29,24 @@ public final class HostLookup {
                     .toList();
         } catch (UnknownHostException e) {
             throw new IOException("host " + Addresses.host(address) + " is not known", e);
+        }
+    }
+
+    /** Whether an address leads to any such machine; false if it is not known. Waits for the name service. */
+    public static boolean leadsTo(String address, Predicate<InetAddress> machine) {
+        try {
+            return resolve(address).stream().map(InetSocketAddress::getAddress).anyMatch(machine);
+        } catch (IOException unknown) {
+            return false;
+        }
+    }
+
+    /** Whether this machine has the address. */
+    public static boolean isOwn(InetAddress host) {
+        try {
+            return host.isLoopbackAddress() || NetworkInterface.getByInetAddress(host) != null;
+        } catch (SocketException unknown) {
+            return false;
         }
     }
 }

@@ -1,10 +1,7 @@
 package io.mqcontroller.agent.runtime;
 
 import io.mqcontroller.proto.config.AddressRanges;
-import java.io.IOException;
 import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -35,7 +32,9 @@ public final class HostTrust {
     /** May wait for the name service until the controllers have sent their list. */
     public boolean contains(InetAddress host) {
         AddressRanges ranges = told;
-        return ranges.contains(host) || isOwn(host) || (ranges.equals(AddressRanges.NONE) && isController(host));
+        return ranges.contains(host)
+                || HostLookup.isOwn(host)
+                || (ranges.equals(AddressRanges.NONE) && isController(host));
     }
 
     /** What to do with a request that this host may not send. */
@@ -49,22 +48,7 @@ public final class HostTrust {
     }
 
     private boolean isController(InetAddress host) {
-        return new Controllers(controllerAddr, false).now().stream().anyMatch(address -> leadsTo(address, host));
-    }
-
-    private static boolean leadsTo(String address, InetAddress host) {
-        try {
-            return HostLookup.resolve(address).stream().anyMatch(found -> host.equals(found.getAddress()));
-        } catch (IOException unknown) {
-            return false;
-        }
-    }
-
-    private static boolean isOwn(InetAddress host) {
-        try {
-            return host.isLoopbackAddress() || NetworkInterface.getByInetAddress(host) != null;
-        } catch (SocketException unknown) {
-            return false;
-        }
+        return new Controllers(controllerAddr, false)
+                .now().stream().anyMatch(address -> HostLookup.leadsTo(address, host::equals));
     }
 }

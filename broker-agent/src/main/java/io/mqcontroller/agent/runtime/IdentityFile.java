@@ -3,11 +3,11 @@ package io.mqcontroller.agent.runtime;
 import io.mqcontroller.agent.core.Identity;
 import io.mqcontroller.agent.store.StoreRepair;
 import io.mqcontroller.proto.files.FileSync;
+import io.mqcontroller.proto.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -70,7 +70,7 @@ final class IdentityFile {
             Files.createDirectories(secret.getParent());
         }
         Files.deleteIfExists(draft);
-        Files.createFile(draft, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Files.createFile(draft, PrivateFiles.OWNER_ONLY);
         FileSync.publish(Files.writeString(draft, made), secret);
         return made;
     }

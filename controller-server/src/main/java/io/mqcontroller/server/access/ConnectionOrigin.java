@@ -3,10 +3,7 @@ package io.mqcontroller.server.access;
 import io.mqcontroller.controller.state.Origin;
 import io.mqcontroller.controller.state.Origin.Trust;
 import io.mqcontroller.proto.config.AddressRanges;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import io.mqcontroller.proto.config.Secrets;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +27,7 @@ public final class ConnectionOrigin {
         this.access = access;
         String host =
                 AddressRanges.literal(ofConnection.host()).map(Origin::spell).orElse("");
-        String secretHash = secret.isEmpty() ? "" : sha256(secret);
+        String secretHash = secret.isEmpty() ? "" : Secrets.digest(secret);
         boolean isProtected = access.enforcement().isProtected();
         vouched = new Origin(host, isProtected ? Trust.TRUSTED : Trust.UNCHECKED, secretHash);
         restricted = new Origin(host, isProtected ? Trust.RESTRICTED : Trust.RESTRICTED_ONCE_BEGUN, secretHash);
@@ -61,14 +58,5 @@ public final class ConnectionOrigin {
             trusted = access.trusted().contains(caller.host());
         }
         return trusted;
-    }
-
-    private static String sha256(String secret) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java has SHA-256", impossible);
-        }
     }
 }

@@ -2,8 +2,12 @@ package io.mqcontroller.proto.config;
 
 import io.mqcontroller.proto.files.PrivateFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -53,6 +57,16 @@ public final class Secrets {
     /** Whether this is a secret of RocketMQ's sample files, manuals and example programs. It proves nothing, under whatever name. */
     public static boolean isSample(String secret) {
         return secret.strip().equals(SAMPLE) || secret.strip().equals(SAMPLE_OF_EXAMPLES);
+    }
+
+    /** The SHA-256 of a random secret in hexadecimal, by which others recognize it. It would not protect a password. */
+    public static String digest(String secret) {
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("every Java has SHA-256", impossible);
+        }
     }
 
     /** Whether the name of a key suggests that its value is a secret. */

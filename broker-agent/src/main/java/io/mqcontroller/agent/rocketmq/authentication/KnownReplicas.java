@@ -7,10 +7,8 @@ import io.mqcontroller.proto.config.PeerProfile;
 import io.mqcontroller.proto.config.ReplicationTlsMode;
 import io.netty.channel.Channel;
 import io.netty.util.AttributeKey;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.NetworkInterface;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -191,19 +189,6 @@ public final class KnownReplicas {
         // Within one machine the kernel chooses the source, whichever of the machine's addresses the replica has
         // registered.
         boolean fromThisMachine = remote.equals(local) || remote.equals(InetAddress.getLoopbackAddress());
-        try {
-            for (InetSocketAddress registered : HostLookup.resolve(address)) {
-                if (registered.getAddress().equals(remote) || (fromThisMachine && isOwn(registered.getAddress()))) {
-                    return true;
-                }
-            }
-            return false;
-        } catch (IOException unknown) {
-            return false;
-        }
-    }
-
-    private static boolean isOwn(InetAddress address) throws IOException {
-        return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+        return HostLookup.leadsTo(address, host -> host.equals(remote) || (fromThisMachine && HostLookup.isOwn(host)));
     }
 }

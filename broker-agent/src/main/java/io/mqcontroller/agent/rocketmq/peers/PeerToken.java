@@ -1,10 +1,6 @@
 package io.mqcontroller.agent.rocketmq.peers;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import io.mqcontroller.proto.config.Secrets;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -19,7 +15,7 @@ public final class PeerToken {
     private static final String FIELD = "peerToken";
     private static final String OWN = UUID.randomUUID().toString();
 
-    public static final String OWN_DIGEST = digest(OWN);
+    public static final String OWN_DIGEST = Secrets.digest(OWN);
 
     private PeerToken() {}
 
@@ -30,21 +26,13 @@ public final class PeerToken {
     public static Optional<String> digestIn(RemotingCommand request) {
         return Optional.ofNullable(request.getExtFields())
                 .map(fields -> fields.get(FIELD))
-                .map(PeerToken::digest);
+                .map(Secrets::digest);
     }
 
     /** RocketMQ logs the fields of a request whose processor throws. */
     public static void removeFrom(RemotingCommand request) {
         if (request.getExtFields() != null) {
             request.getExtFields().remove(FIELD);
-        }
-    }
-
-    private static String digest(String token) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(token.getBytes(UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JVM has no SHA-256", e);
         }
     }
 }

@@ -71,8 +71,8 @@ class AgentHaClient extends WakeableHaClient {
     private volatile Optional<Link> encrypted = Optional.empty();
 
     private volatile Assigned assigned = new Assigned(0, "", "");
-    /** As {@link #assigned}, with the master's own word where the controllers know no replication address. For the client's thread. */
-    private Assigned expected = assigned;
+    /** As {@link #assigned}, with the master's own word where the controllers know no replication address. */
+    private volatile Assigned expected = assigned;
 
     private volatile HaHandshake handshake;
     /** Empty before the handshake of a connection is over. */
@@ -152,6 +152,7 @@ class AgentHaClient extends WakeableHaClient {
      */
     void assign(long id, String address, String haAddress) {
         assigned = new Assigned(id, address, haAddress);
+        expected = assigned;
     }
 
     /**

@@ -9,6 +9,6 @@ class RefusalLogTest {
     @Test
     void whatOthersSayStaysInItsLine() {
         assertEquals("a  event=x   b", RefusalLog.said("a\r\nevent=x \"\tb"));
-        assertEquals("z".repeat(128) + "...", RefusalLog.said("z".repeat(1_000)));
+        assertEquals("z".repeat(400) + "...", RefusalLog.said("z".repeat(1_000)));
     }
 }

@@ -130,6 +130,9 @@ final class CommittedRecords {
             }
             effect.records().forEach(record -> compareLogs(record, effect.before()));
             effect.records().forEach(record -> onEffect(record, effect));
+            if (effect.own()) {
+                announceNewReplicas(effect.records());
+            }
         }
     }
 
@@ -185,10 +188,6 @@ final class CommittedRecords {
         } else if (record instanceof MetadataRecord.SyncStateSetChanged changed && effect.own()) {
             observer.onSyncStateSetAltered(changed.group());
             log.committed().metadata().group(changed.group()).ifPresent(announcer::announceToAgents);
-        } else if (record instanceof MetadataRecord.OfGroup change && effect.own() && introducesReplica(record)) {
-            // The other agents reject a replica that they do not know, and it calls its master before their next
-            // heartbeat.
-            log.committed().metadata().group(change.group()).ifPresent(announcer::announceToAgents);
         } else if (record instanceof MetadataRecord.ReplicasRemoved removed) {
             removed.ids().forEach(id -> forgetReplica(new ReplicaKey(removed.group(), id)));
             elections.mayBeNeeded(removed.group());
@@ -197,6 +196,15 @@ final class CommittedRecords {
         } else if (record instanceof MetadataRecord.GroupRemoved removed) {
             forgetGroup(removed.group());
         }
+    }
+
+    /** The other agents reject a replica that they do not know, and it calls its master before their next heartbeat. */
+    private void announceNewReplicas(List<MetadataRecord> records) {
+        records.stream()
+                .filter(CommittedRecords::introducesReplica)
+                .map(record -> ((MetadataRecord.OfGroup) record).group())
+                .distinct()
+                .forEach(key -> log.committed().metadata().group(key).ifPresent(announcer::announceToAgents));
     }
 
     private static boolean introducesReplica(MetadataRecord record) {

@@ -117,7 +117,7 @@ public final class Admissions implements LeaderTask {
     /** Whether a role may be sent to the address of this unmodified broker. Otherwise it learns of it when it asks. */
     boolean mayNotify(GroupKey key, Replica replica) {
         return liveness.isVouchedFor(new ReplicaKey(key, replica.id()))
-                || rules().mayNotify(log.speculative(), key, replica);
+                || new NoticeTargets(resolved).mayNotify(log.speculative(), key, replica);
     }
 
     /** Records what is due, and returns the group if the rules apply to this sender. A new group is open to everyone. */

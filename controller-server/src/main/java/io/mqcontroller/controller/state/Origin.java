@@ -1,6 +1,5 @@
 package io.mqcontroller.controller.state;
 
-import java.net.InetAddress;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -34,10 +33,5 @@ public record Origin(String host, Trust trust, String secretHash) {
     /** Whether this controller has received the request in protected mode. */
     public boolean beginsAdmissions() {
         return trust == Trust.TRUSTED || trust == Trust.RESTRICTED;
-    }
-
-    /** The one spelling under which an address is recorded and compared. */
-    public static String spell(InetAddress address) {
-        return address.getHostAddress().replaceFirst("%.*", "");
     }
 }

@@ -25,8 +25,9 @@ public final class ConnectionOrigin {
     /** @param secret from an agent's hello; "" if there is none */
     public ConnectionOrigin(AccessControl access, Caller ofConnection, String secret) {
         this.access = access;
-        String host =
-                AddressRanges.literal(ofConnection.host()).map(Origin::spell).orElse("");
+        String host = AddressRanges.literal(ofConnection.host())
+                .map(AddressRanges::spell)
+                .orElse("");
         String secretHash = secret.isEmpty() ? "" : Secrets.digest(secret);
         boolean isProtected = access.enforcement().isProtected();
         vouched = new Origin(host, isProtected ? Trust.TRUSTED : Trust.UNCHECKED, secretHash);

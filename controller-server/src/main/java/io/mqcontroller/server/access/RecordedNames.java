@@ -2,7 +2,7 @@ package io.mqcontroller.server.access;
 
 import io.mqcontroller.controller.decide.HostRules;
 import io.mqcontroller.controller.state.ClusterMetadata;
-import io.mqcontroller.controller.state.Origin;
+import io.mqcontroller.proto.config.AddressRanges;
 import io.mqcontroller.proto.config.Addresses;
 import java.io.IOException;
 import java.util.HashMap;
@@ -64,7 +64,7 @@ public final class RecordedNames implements AutoCloseable {
     private List<String> addressesOf(String name) {
         try {
             return resolver.addressesOf(name).stream()
-                    .map(Origin::spell)
+                    .map(AddressRanges::spell)
                     .sorted()
                     .toList();
         } catch (IOException unknown) {

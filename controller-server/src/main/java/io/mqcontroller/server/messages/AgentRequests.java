@@ -357,7 +357,7 @@ public final class AgentRequests {
 
     public AdmitHost admitHost(AdmitHostRequest request) throws BadRequestException {
         String host = AddressRanges.literal(request.getHost())
-                .map(Origin::spell)
+                .map(AddressRanges::spell)
                 .orElseThrow(() -> new BadRequestException("host must be an IP address"));
         return new AdmitHost(groupRef(request.getGroup()), host);
     }

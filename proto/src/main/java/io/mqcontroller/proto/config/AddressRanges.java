@@ -55,10 +55,9 @@ public record AddressRanges(List<Range> ranges) {
             return address.getAddress().length * Byte.SIZE;
         }
 
-        /** Without an IPv6 zone, which only this machine could read. */
         @Override
         public String toString() {
-            return address.getHostAddress().replaceFirst("%.*", "") + "/" + prefixBits;
+            return spell(address) + "/" + prefixBits;
         }
     }
 
@@ -74,6 +73,11 @@ public record AddressRanges(List<Range> ranges) {
         } catch (IllegalArgumentException noAddress) {
             return Optional.empty();
         }
+    }
+
+    /** The one spelling under which an address is recorded and compared: without an IPv6 zone, which only this machine could read. */
+    public static String spell(InetAddress address) {
+        return address.getHostAddress().replaceFirst("%.*", "");
     }
 
     /** The IP address of a socket's end; empty if it has none. */

@@ -506,6 +506,7 @@ public final class CompatibilityTable {
             constant(REQUESTS, "GET_ROUTEINFO_BY_TOPIC", RequestCode.GET_ROUTEINFO_BY_TOPIC),
             constant(REQUESTS, "GET_TOPIC_CONFIG", RequestCode.GET_TOPIC_CONFIG),
             constant(REQUESTS, "GET_BROKER_EPOCH_CACHE", RequestCode.GET_BROKER_EPOCH_CACHE),
+            constant(REQUESTS, "EXCHANGE_BROKER_HA_INFO", RequestCode.EXCHANGE_BROKER_HA_INFO),
             constant(REQUESTS, "GET_BROKER_RUNTIME_INFO", RequestCode.GET_BROKER_RUNTIME_INFO),
             constant(REQUESTS, "VIEW_MESSAGE_BY_ID", RequestCode.VIEW_MESSAGE_BY_ID),
             constant(REQUESTS, "AUTH_LIST_USER", RequestCode.AUTH_LIST_USER),

@@ -15,8 +15,7 @@ import java.util.stream.Stream;
 
 /** Reads a fixture file, in which a line {@code == NAME} begins a section and a line {@code # TEXT} is a comment. */
 public record Fixture(Map<String, String> sections) {
-    /** The inputs that the next release records. Each earlier release has its own copy. */
-    public static final Path CURRENT = Path.of("src/test/resources/json-views");
+    public static final Path INPUTS = Path.of("src/test/resources/json-views");
 
     public static Fixture read(Path file) {
         Map<String, String> sections = new LinkedHashMap<>();

@@ -43,17 +43,11 @@ class MqctlJsonGoldenTest {
     }
 
     @Test
-    void everyRecordedFieldKeepsItsValue(@TempDir Path directory) throws Exception {
-        GoldenFiles.assertCompatible("json-mqctl", Fixture.CURRENT, inputs -> {
-            JsonFacts facts = new JsonFacts();
-            runAllCases(inputs, Files.createTempDirectory(directory, "run"), facts);
-            return facts.all();
-        });
-    }
+    void everyKindOfReportHasACaseThatKeepsItsRecordedFields(@TempDir Path directory) throws IOException {
+        JsonFacts facts = new JsonFacts();
+        Set<String> printed = runAllCases(Fixture.INPUTS, directory, facts);
+        GoldenFiles.assertCompatible("json-mqctl", facts.all());
 
-    @Test
-    void everyKindOfReportHasACase(@TempDir Path directory) throws IOException {
-        Set<String> printed = runAllCases(Fixture.CURRENT, directory, new JsonFacts());
         Set<String> kinds = kindsInSources();
         kinds.removeAll(WITHOUT_JSON);
 

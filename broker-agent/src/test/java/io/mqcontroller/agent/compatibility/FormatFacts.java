@@ -75,4 +75,8 @@ public final class FormatFacts {
     public void assertCompatible(String goldenFile) {
         GoldenFiles.assertCompatible(goldenFile, facts);
     }
+
+    public void assertStored(String goldenFile) {
+        GoldenFiles.assertStored(goldenFile, facts);
+    }
 }

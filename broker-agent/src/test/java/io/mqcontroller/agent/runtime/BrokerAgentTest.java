@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.agent.core.AckRule;
 import io.mqcontroller.agent.core.AgentState;
 import io.mqcontroller.agent.core.BrokerRelease;
-import io.mqcontroller.agent.spi.ExampleBroker;
 import io.mqcontroller.agent.spi.MasterRole;
 import io.mqcontroller.agent.spi.SlaveRole;
 import io.mqcontroller.agent.spi.WritePermit;
@@ -40,7 +39,7 @@ class BrokerAgentTest {
 
     private final Properties properties = new Properties();
     private final WritePermit permit = new WritePermit();
-    private final ExampleBroker broker = new ExampleBroker(permit);
+    private final InMemoryBroker broker = new InMemoryBroker(permit);
     private FakeController controller;
     private BrokerAgent agent;
 
@@ -58,7 +57,7 @@ class BrokerAgentTest {
     @Test
     void becomesMasterAndMayWrite() throws IOException {
         startAgent(controller.address());
-        assertEquals(ExampleBroker.Outcome.REFUSED, broker.write("too early", AT_ONCE));
+        assertEquals(InMemoryBroker.Outcome.REFUSED, broker.write("too early", AT_ONCE));
         awaitWritable();
         assertEquals(new MasterRole(1, 1, new TreeSet<>(List.of(1L))), broker.role());
         assertEquals("c#b#1", Files.readString(folder.resolve("brokerIdentity")));
@@ -70,11 +69,11 @@ class BrokerAgentTest {
     void aPushToBeSlaveFencesAtOnce() throws IOException {
         startAgent(controller.address());
         awaitWritable();
-        assertEquals(ExampleBroker.Outcome.UNKNOWN, broker.write("waits for replicas", () -> {
+        assertEquals(InMemoryBroker.Outcome.UNKNOWN, broker.write("waits for replicas", () -> {
             electOther();
             awaitThat(() -> broker.role() instanceof SlaveRole);
         }));
-        assertEquals(ExampleBroker.Outcome.REFUSED, broker.write("too late", AT_ONCE));
+        assertEquals(InMemoryBroker.Outcome.REFUSED, broker.write("too late", AT_ONCE));
         assertEquals("10.0.0.2:10912", ((SlaveRole) broker.role()).masterHaAddress());
     }
 
@@ -243,7 +242,7 @@ class BrokerAgentTest {
     }
 
     private void awaitWritable() {
-        awaitThat(() -> broker.write("now?", AT_ONCE) == ExampleBroker.Outcome.ACKNOWLEDGED);
+        awaitThat(() -> broker.write("now?", AT_ONCE) == InMemoryBroker.Outcome.ACKNOWLEDGED);
     }
 
     private static void awaitThat(Callable<Boolean> condition) {

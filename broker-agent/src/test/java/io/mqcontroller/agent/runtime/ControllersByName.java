@@ -1,6 +1,5 @@
 package io.mqcontroller.agent.runtime;
 
-import io.mqcontroller.agent.spi.ExampleBroker;
 import io.mqcontroller.agent.spi.WritePermit;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -124,7 +123,7 @@ enum ControllersByName {
             WritePermit permit = new WritePermit();
             agent = new BrokerAgent(
                     config,
-                    new ExampleBroker(permit),
+                    new InMemoryBroker(permit),
                     permit,
                     () -> {
                         looks.incrementAndGet();

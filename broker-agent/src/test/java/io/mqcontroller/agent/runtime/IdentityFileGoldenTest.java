@@ -32,7 +32,7 @@ class IdentityFileGoldenTest {
         facts.addFiles("applied for", store);
         file.store(identity);
         facts.addFiles("granted", store);
-        facts.assertCompatible("identity-files");
+        facts.assertStored("identity-files");
 
         // Only the name of this file counts.
         Files.createFile(store.resolve("store/brokerIdentity-rejected"));

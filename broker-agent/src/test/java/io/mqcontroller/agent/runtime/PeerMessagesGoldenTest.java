@@ -6,7 +6,6 @@ import io.mqcontroller.agent.compatibility.FormatFacts;
 import io.mqcontroller.agent.core.AckRule;
 import io.mqcontroller.agent.core.AgentAction;
 import io.mqcontroller.agent.core.AgentEvent;
-import io.mqcontroller.agent.spi.ExampleBroker;
 import io.mqcontroller.agent.spi.WritePermit;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.PeerConfirmReply;
@@ -36,7 +35,7 @@ class PeerMessagesGoldenTest {
         List<AgentEvent> events = new ArrayList<>();
         List<byte[]> sent = new ArrayList<>();
         CompletableFuture<byte[]> response = new CompletableFuture<>();
-        ExampleBroker broker = new ExampleBroker(new WritePermit());
+        InMemoryBroker broker = new InMemoryBroker(new WritePermit());
         broker.knows("b:1", question -> {
             sent.add(question);
             return response;

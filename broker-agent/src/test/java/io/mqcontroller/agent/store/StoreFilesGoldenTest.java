@@ -32,7 +32,7 @@ class StoreFilesGoldenTest {
     /** {@link BrokerState} is the inventory of a store. It has the names that only a running broker would otherwise show. */
     @Test
     void filesKeepTheirNames() {
-        GoldenFiles.assertCompatible(
+        GoldenFiles.assertStored(
                 "store-file-names",
                 Stream.of(BrokerState.values())
                         .flatMap(state -> state.paths().stream())
@@ -52,7 +52,7 @@ class StoreFilesGoldenTest {
         assertEquals(List.of(first, second), new DeletionJournal(store).read());
         FormatFacts facts = new FormatFacts();
         facts.addFiles("written", store);
-        facts.assertCompatible("deletion-files");
+        facts.assertStored("deletion-files");
     }
 
     @Test

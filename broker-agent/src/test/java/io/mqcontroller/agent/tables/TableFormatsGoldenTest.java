@@ -78,7 +78,7 @@ class TableFormatsGoldenTest {
 
         assertEquals(Map.of("key", changed, "gone", deleted), journal.read());
         facts.addFiles("written", directory);
-        facts.assertCompatible("table-journal");
+        facts.assertStored("table-journal");
     }
 
     @ParameterizedTest

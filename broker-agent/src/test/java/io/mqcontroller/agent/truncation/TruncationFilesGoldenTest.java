@@ -45,7 +45,7 @@ class TruncationFilesGoldenTest {
                 .map(line -> line.split("=", 2))
                 .forEach(pair -> facts.add("origin." + pair[0], pair[1]));
         facts.addFiles("written", store);
-        facts.assertCompatible("truncation-files");
+        facts.assertStored("truncation-files");
     }
 
     /** Removes a file that may get more fields, so that its whole bytes are not recorded. */

@@ -32,17 +32,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Compares the JSON and the HTTP routes of a real controller with the golden files. The other JSON tests begin at the leader's
- * replies; this one begins at the agents' requests, so it also covers how the leader builds those replies.
+ * Compares {@code mqctl}'s JSON and the documented HTTP routes of a real controller with the record. {@code MqctlJsonGoldenTest} begins
+ * at the leader's replies; this test begins at the agents' requests, so it also covers how the leader builds those replies.
  */
 @NullMarked
 class LeaderJsonGoldenTest {
     @Test
     void everyRecordedFieldKeepsItsValue(@TempDir Path directory) throws Exception {
-        GoldenFiles.assertCompatible(
-                "json-leader",
-                Fixture.CURRENT,
-                inputs -> factsFrom(inputs, Files.createTempDirectory(directory, "run")));
+        GoldenFiles.assertCompatible("json-leader", factsFrom(Fixture.INPUTS, directory));
     }
 
     private static Collection<String> factsFrom(Path inputs, Path directory) throws Exception {

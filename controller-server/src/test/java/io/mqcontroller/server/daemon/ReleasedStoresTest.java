@@ -122,7 +122,7 @@ class ReleasedStoresTest {
                     .forEach(seen ->
                             facts.add(id + " " + Instant.ofEpochMilli(seen.atWallMs()) + " " + describe(seen.event())));
         }
-        GoldenFiles.assertCompatible("history-of-" + release, facts);
+        GoldenFiles.assertStored("history-of-" + release, facts);
     }
 
     private static String describe(HistoryEvent event) {

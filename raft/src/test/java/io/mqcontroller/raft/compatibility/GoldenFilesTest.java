@@ -1,6 +1,6 @@
 package io.mqcontroller.raft.compatibility;
 
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,75 +8,68 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 class GoldenFilesTest {
-    private final GoldenFiles files;
+    private static final List<String> RECORDED = List.of("port = 1", "text = a\\nb");
+
+    private final Path file;
 
     GoldenFilesTest(@TempDir Path directory) {
-        files = new GoldenFiles(directory, List.of("1.0.0/codes.txt exit 0"));
-    }
-
-    @BeforeEach
-    void recordARelease() throws IOException {
-        files.record("1.0.0", "keys", List.of("port = 1", "text = a\nb"));
+        file = directory.resolve("keys.txt");
+        record("text = a\nb", "port = 1");
     }
 
     @Test
-    void anAdditionPasses() {
-        assertDoesNotThrow(() -> files.check("keys", List.of("host = h", "port = 1", "text = a\nb")));
+    void anAdditionPassesAndIsNotRecorded() throws IOException {
+        check("host = h", "port = 1", "text = a\nb");
+
+        assertEquals(RECORDED, Files.readAllLines(file));
     }
 
     @Test
     void aRemovalFails() {
-        assertFails("port = 1", "keys", "text = a\nb");
+        assertFails("port = 1", () -> check("text = a\nb"));
     }
 
     @Test
     void aChangedValueFails() {
-        assertFails("port = 1", "keys", "port = 2", "text = a\nb");
+        assertFails("port = 1", () -> check("port = 2", "text = a\nb"));
     }
 
     @Test
-    void recordingAgainHidesNoRemoval() throws IOException {
-        files.record("1.0.0", "keys", List.of("port = 1"));
-        files.record("2.0.0", "keys", List.of("port = 1"));
+    void theNextReleaseRecordsItsAdditions() {
+        record("host = h", "port = 1", "text = a\nb");
 
-        assertFails("text = a\\nb", "keys", "port = 1");
+        assertFails("host = h", () -> check("port = 1", "text = a\nb"));
     }
 
     @Test
-    void anInterfaceWithoutARecordFails() {
-        assertFails("no release has recorded options", "options", "--help");
+    void recordingHidesNoRemoval() throws IOException {
+        assertFails("text = a\\nb", () -> record("port = 1"));
+
+        assertEquals(RECORDED, Files.readAllLines(file));
     }
 
     @Test
-    void anAcceptedBreakCoversOneFactOfOneRelease() throws IOException {
-        files.record("1.0.0", "codes", List.of("exit 0", "done"));
+    void aMissingRecordFails() throws IOException {
+        Files.delete(file);
 
-        files.check("codes", List.of("exit 4", "done"));
-        assertFails("done", "codes", "exit 4");
-        assertFails("this is no break", "codes", "exit 0", "done");
-        files.record("2.0.0", "codes", List.of("exit 0"));
-        assertFails("2.0.0", "codes", "exit 4", "done");
+        assertFails("keys.txt does not exist", () -> check("port = 1"));
     }
 
-    @Test
-    void eachReleaseIsCheckedWithItsOwnInputs(@TempDir Path inputs) throws Exception {
-        GoldenFiles.Run echo = directory -> Files.readAllLines(directory.resolve("case"));
-        Files.writeString(inputs.resolve("case"), "old");
-        files.record("1.0.0", "views", inputs, echo);
-        Files.writeString(inputs.resolve("case"), "new");
-        files.record("2.0.0", "views", inputs, echo);
-
-        files.check("views", inputs, echo);
-        assertThrows(AssertionError.class, () -> files.check("views", inputs, directory -> List.of("new")));
+    private void check(String... facts) {
+        GoldenFiles.check(file, List.of(facts), false, "restore them");
     }
 
-    private void assertFails(String expected, String name, String... facts) {
-        AssertionError failure = assertThrows(AssertionError.class, () -> files.check(name, List.of(facts)));
+    private void record(String... facts) {
+        GoldenFiles.check(file, List.of(facts), true, "restore them");
+    }
+
+    private static void assertFails(String expected, Executable action) {
+        AssertionError failure = assertThrows(AssertionError.class, action);
         assertTrue(String.valueOf(failure.getMessage()).contains(expected), failure::getMessage);
     }
 }

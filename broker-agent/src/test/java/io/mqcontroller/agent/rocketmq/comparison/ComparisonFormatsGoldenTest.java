@@ -37,7 +37,7 @@ class ComparisonFormatsGoldenTest {
         assertEquals(FILE_BYTES + 13, new ComparisonCheckpoint(store.toString()).read());
         FormatFacts facts = new FormatFacts();
         facts.addFiles("written", store);
-        facts.assertCompatible("comparison-files");
+        facts.assertStored("comparison-files");
     }
 
     @ParameterizedTest

@@ -60,7 +60,7 @@ class QueueFormatsGoldenTest {
 
         assertEquals(Optional.of(checkpoint), QueueCheckpoint.read(store.resolve("queueCheckpoint")));
         facts.addFiles("written", store);
-        facts.assertCompatible("queue-checkpoint");
+        facts.assertStored("queue-checkpoint");
     }
 
     @Test

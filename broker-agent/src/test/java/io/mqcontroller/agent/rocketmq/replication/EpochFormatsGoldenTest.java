@@ -37,7 +37,7 @@ class EpochFormatsGoldenTest {
 
         FormatFacts facts = new FormatFacts();
         facts.addFiles("written", home);
-        facts.assertCompatible("epoch-files");
+        facts.assertStored("epoch-files");
     }
 
     /** RocketMQ's reader needs libraries that unit tests lack. {@code ReleasedStoresIT} runs it. */

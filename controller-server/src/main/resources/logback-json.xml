@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- For machines: one JSON object a line, with a field for each key=value of the message. -->
+<!-- For machines: one JSON object a line, with a field for each key-value pair of the event. -->
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
   <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
@@ -10,7 +10,7 @@
       <withMDC>false</withMDC>
       <withMessage>false</withMessage>
       <withArguments>false</withArguments>
-      <withFormattedMessage>true</withFormattedMessage>
+      <withKVPList>false</withKVPList>
     </encoder>
   </appender>
   <logger name="io.netty" level="WARN"/>

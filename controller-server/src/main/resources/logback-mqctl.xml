@@ -3,7 +3,7 @@
 <configuration>
   <appender name="STDERR" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
-    <encoder><pattern>mqctl: %msg%n</pattern></encoder>
+    <encoder><pattern>mqctl: %msg %kvp{NONE}%n</pattern></encoder>
   </appender>
   <root level="ERROR"><appender-ref ref="STDERR"/></root>
 </configuration>

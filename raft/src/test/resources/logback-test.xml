@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <configuration>
   <appender name="console" class="ch.qos.logback.core.ConsoleAppender">
-    <encoder><pattern>%d{HH:mm:ss.SSS} %-5level %thread %logger{0} %msg%n</pattern></encoder>
+    <encoder><pattern>%d{HH:mm:ss.SSS} %-5level %thread %logger{0} %msg %kvp{NONE}%n</pattern></encoder>
   </appender>
   <!-- A test that fails prints what matters itself. -->
   <root level="WARN"><appender-ref ref="console"/></root>

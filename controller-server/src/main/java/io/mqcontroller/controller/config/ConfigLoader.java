@@ -1,5 +1,7 @@
 package io.mqcontroller.controller.config;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.controller.config.EffectiveValues.Value;
 import io.mqcontroller.proto.config.ConfigFile;
 import io.mqcontroller.proto.config.Secrets;
@@ -30,7 +32,7 @@ public final class ConfigLoader {
     private static final Pattern VARIABLE = Pattern.compile("\\$[A-Za-z_{]");
 
     private final List<String> mistakes = new ArrayList<>();
-    private final List<String> notices = new ArrayList<>();
+    private final List<ConfigNotice> notices = new ArrayList<>();
     private boolean namesBroker;
     private final SortedMap<String, Value> values = new TreeMap<>();
 
@@ -41,9 +43,9 @@ public final class ConfigLoader {
      *
      * @param live the changeable values, and the text of all
      * @param tls the settings of TLS, which may change as well
-     * @param notices log lines about keys that have no meaning here
+     * @param notices about keys that have no meaning here
      */
-    public record Loaded(ControllerConfig config, LiveConfig live, TlsSource tls, List<String> notices) {
+    public record Loaded(ControllerConfig config, LiveConfig live, TlsSource tls, List<ConfigNotice> notices) {
         public Loaded {
             notices = List.copyOf(notices);
         }
@@ -151,9 +153,12 @@ public final class ConfigLoader {
             return false;
         }
         if (!ofRocketMq.isEmpty()) {
-            notices.add("event=config_keys_without_meaning keys=\"" + String.join(",", ofRocketMq)
-                    + "\" cause=\"these are RocketMQ settings that this controller does not use"
-                    + ofRocketMq.stream().map(RocketMqKeys::advice).collect(Collectors.joining()) + "\"");
+            notices.add(new ConfigNotice(
+                    "event=config_keys_without_meaning",
+                    "keys",
+                    quoted(String.join(",", ofRocketMq)),
+                    "these are RocketMQ settings that this controller does not use"
+                            + ofRocketMq.stream().map(RocketMqKeys::advice).collect(Collectors.joining())));
         }
         return true;
     }
@@ -176,9 +181,11 @@ public final class ConfigLoader {
         Settings.similar(name)
                 .ifPresentOrElse(
                         meant -> mistakes.add(file + ": " + shown + " is not a key; did you mean " + meant + "?"),
-                        () -> notices.add(
-                                "event=config_key_unknown key=\"" + shown + "\" cause=\"neither this controller"
-                                        + " nor RocketMQ has such a key; it is ignored\""));
+                        () -> notices.add(new ConfigNotice(
+                                "event=config_key_unknown",
+                                "key",
+                                quoted(shown),
+                                "neither this controller nor RocketMQ has such a key; it is ignored")));
     }
 
     private void readEnvironment(Map<String, String> environment, String home) {
@@ -189,8 +196,11 @@ public final class ConfigLoader {
                 Settings.namedInAnyCase(name)
                         .ifPresentOrElse(
                                 setting -> take(setting, variable, text, home, "environment " + variable),
-                                () -> notices.add("event=environment_variable_ignored name=" + variable
-                                        + " cause=\"names no configuration key\""));
+                                () -> notices.add(new ConfigNotice(
+                                        "event=environment_variable_ignored",
+                                        "name",
+                                        variable,
+                                        "names no configuration key")));
             }
         });
     }
@@ -220,9 +230,12 @@ public final class ConfigLoader {
         if (onlyOneExists ? holdsStore(own) : sharesMachine) {
             values.put(Settings.STORE.name(), new Value(own.toString(), followsFrom(Settings.PEERS)));
         } else if (sharesMachine) {
-            notices.add("event=default_store_exists path=\"" + common
-                    + "\" cause=\"only the controller that created this store can"
-                    + " use it; set controllerStorePath for the others on this machine\"");
+            notices.add(new ConfigNotice(
+                    "event=default_store_exists",
+                    "path",
+                    quoted(common),
+                    "only the controller that created this store can use it; set controllerStorePath for the"
+                            + " others on this machine"));
         }
     }
 

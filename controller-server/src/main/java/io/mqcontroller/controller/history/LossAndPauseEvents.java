@@ -1,5 +1,7 @@
 package io.mqcontroller.controller.history;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.controller.history.EventCause.Code;
 import io.mqcontroller.controller.history.HistoryEvent.Kind;
 import io.mqcontroller.controller.history.HistoryEvent.Operation;
@@ -107,11 +109,9 @@ final class LossAndPauseEvents {
     private void add(Kind kind, Optional<GroupKey> group, Code cause, Operation operation) {
         if (effect.own()) {
             (kind == Kind.MESSAGES_LOST ? LOG.atWarn() : LOG.atInfo())
-                    .log(
-                            "event={} group={} what=\"{}\"",
-                            kind.name().toLowerCase(Locale.ROOT),
-                            group.map(GroupKey::toString).orElse("all"),
-                            operation.what().replace('"', '\''));
+                    .addKeyValue("group", group.map(GroupKey::toString).orElse("all"))
+                    .addKeyValue("what", quoted(operation.what().replace('"', '\'')))
+                    .log("event=" + kind.name().toLowerCase(Locale.ROOT));
         }
         Optional<HistoryEvent.Decided> decided = effect.own()
                 ? Optional.of(new HistoryEvent.Decided(List.of(), OptionalLong.empty()))

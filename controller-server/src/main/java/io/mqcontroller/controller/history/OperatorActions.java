@@ -1,5 +1,7 @@
 package io.mqcontroller.controller.history;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.Drained;
 import io.mqcontroller.controller.api.Reply;
@@ -186,11 +188,11 @@ public final class OperatorActions {
     }
 
     private static void audit(Kind kind, String by, Optional<GroupKey> group, String what) {
-        AUDIT.info(
-                "event=audit kind={} by=\"{}\" group=\"{}\" what=\"{}\"",
-                kind,
-                by,
-                group.map(GroupKey::toString).orElse(""),
-                what);
+        AUDIT.atInfo()
+                .addKeyValue("kind", kind)
+                .addKeyValue("by", quoted(by))
+                .addKeyValue("group", quoted(group.map(GroupKey::toString).orElse("")))
+                .addKeyValue("what", quoted(what))
+                .log("event=audit");
     }
 }

@@ -1,5 +1,7 @@
 package io.mqcontroller.controller.loop;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.controller.api.ControllerObserver;
 import io.mqcontroller.controller.history.HistoryWriter;
 import io.mqcontroller.controller.liveness.AgentStatuses;
@@ -139,25 +141,35 @@ final class CommittedRecords {
     /** Each member logs these; a new master only the one that has decided it. */
     private static void report(MetadataRecord record) {
         if (record instanceof MetadataRecord.ReplicasRemoved removed) {
-            LOG.info("event=replicas_removed group={} brokers={}", removed.group(), removed.ids());
+            LOG.atInfo()
+                    .addKeyValue("group", removed.group())
+                    .addKeyValue("brokers", removed.ids())
+                    .log("event=replicas_removed");
         } else if (record instanceof MetadataRecord.ReplicaDrained drained) {
-            LOG.info(
-                    "event=replica_drained group={} broker={} drained={}",
-                    drained.group(),
-                    drained.id(),
-                    drained.drained());
+            LOG.atInfo()
+                    .addKeyValue("group", drained.group())
+                    .addKeyValue("broker", drained.id())
+                    .addKeyValue("drained", drained.drained())
+                    .log("event=replica_drained");
         } else if (record instanceof MetadataRecord.WeakestAckRuleChanged changed) {
-            LOG.info("event=weakest_ack_rule_recorded group={} rule={}", changed.group(), changed.rule());
+            LOG.atInfo()
+                    .addKeyValue("group", changed.group())
+                    .addKeyValue("rule", changed.rule())
+                    .log("event=weakest_ack_rule_recorded");
         } else if (record instanceof MetadataRecord.ReplicaLogParted parted) {
-            LOG.warn(
-                    "event=replica_log_parted group={} broker={} at={} effect=\"it does not join the SyncStateSet\"",
-                    parted.group(),
-                    parted.id(),
-                    parted.at().isPresent() ? parted.at().getAsLong() : "no more");
+            LOG.atWarn()
+                    .addKeyValue("group", parted.group())
+                    .addKeyValue("broker", parted.id())
+                    .addKeyValue("at", parted.at().isPresent() ? parted.at().getAsLong() : "no more")
+                    .addKeyValue("effect", quoted("it does not join the SyncStateSet"))
+                    .log("event=replica_log_parted");
         } else if (record instanceof MetadataRecord.MasterLeaseChanged changed) {
-            LOG.info("event=master_lease_recorded lease_ms={}", changed.leaseMs());
+            LOG.atInfo().addKeyValue("lease_ms", changed.leaseMs()).log("event=master_lease_recorded");
         } else if (record instanceof MetadataRecord.GroupRemoved removed) {
-            LOG.info("event=group_removed group={} kept={}", removed.group(), removed.tombstone());
+            LOG.atInfo()
+                    .addKeyValue("group", removed.group())
+                    .addKeyValue("kept", removed.tombstone())
+                    .log("event=group_removed");
         }
     }
 
@@ -236,19 +248,21 @@ final class CommittedRecords {
             return;
         }
         LOG.atLevel(changed.reason().isFailure() || changed.unclean() ? Level.WARN : Level.INFO)
-                .log(
-                        "event=master_changed group={} master={} masterEpoch={} syncStateSet={} syncStateSetEpoch={}"
-                                + " reason={} unclean={} masterAddress={} previousAddress={}",
-                        changed.group(),
-                        changed.master().map(Object::toString).orElse("none"),
-                        changed.masterEpoch(),
-                        changed.syncStateSet().describeMembers(),
-                        changed.syncStateSet().epoch(),
-                        changed.reason(),
-                        changed.unclean(),
+                .addKeyValue("group", changed.group())
+                .addKeyValue("master", changed.master().map(Object::toString).orElse("none"))
+                .addKeyValue("masterEpoch", changed.masterEpoch())
+                .addKeyValue("syncStateSet", changed.syncStateSet().describeMembers())
+                .addKeyValue("syncStateSetEpoch", changed.syncStateSet().epoch())
+                .addKeyValue("reason", changed.reason())
+                .addKeyValue("unclean", changed.unclean())
+                .addKeyValue(
+                        "masterAddress",
                         addressOf(
-                                effect.after().metadata().group(changed.group()).flatMap(BrokerGroup::masterReplica)),
-                        addressOf(effect.before().group(changed.group()).flatMap(BrokerGroup::masterReplica)));
+                                effect.after().metadata().group(changed.group()).flatMap(BrokerGroup::masterReplica)))
+                .addKeyValue(
+                        "previousAddress",
+                        addressOf(effect.before().group(changed.group()).flatMap(BrokerGroup::masterReplica)))
+                .log("event=master_changed");
         observer.onElection(changed.group(), changed.reason(), changed.master(), changed.unclean());
         log.committed().metadata().group(changed.group()).ifPresent(announcer::announce);
         switchOvers.onMasterChanged(changed);

@@ -1,5 +1,7 @@
 package io.mqcontroller.controller.loop;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerObserver;
 import io.mqcontroller.controller.api.ControllerService;
@@ -289,9 +291,10 @@ public final class ControllerCore {
      */
     public void turn(long monotonicMs, List<ControllerEvent> events) {
         if (clock.advanceTo(monotonicMs)) {
-            LOG.warn(
-                    "event=loop_stalled effect=\"the stall does not count toward heartbeat" + " timeouts\" now_ms={}",
-                    monotonicMs);
+            LOG.atWarn()
+                    .addKeyValue("effect", quoted("the stall does not count toward heartbeat timeouts"))
+                    .addKeyValue("now_ms", monotonicMs)
+                    .log("event=loop_stalled");
         }
         for (ControllerEvent event : events) {
             guarded("event", () -> on(event));
@@ -346,7 +349,7 @@ public final class ControllerCore {
         } catch (UnreadableRecordException e) {
             throw e;
         } catch (RuntimeException e) {
-            LOG.error("event=task_failed task={}", task, e);
+            LOG.atError().addKeyValue("task", task).setCause(e).log("event=task_failed");
             observer.onTaskFailed(task, e);
         }
     }
@@ -449,10 +452,10 @@ public final class ControllerCore {
         announcer.leads(consensus.self());
         announcer.repeatRecent(log.committed().metadata(), clock.nowMs());
         view.beginAnew();
-        LOG.info(
-                "event=deciding term={} groups={}",
-                term,
-                log.committed().metadata().groups().size());
+        LOG.atInfo()
+                .addKeyValue("term", term)
+                .addKeyValue("groups", log.committed().metadata().groups().size())
+                .log("event=deciding");
     }
 
     private void onFollowing(long term, Optional<NodeId> leader) {
@@ -464,7 +467,9 @@ public final class ControllerCore {
         log.onFollowing(leader);
         if (wasLeading) {
             leaderTasks.forEach(LeaderTask::onFollowing);
-            LOG.info("event=deciding_ended leader={}", leader.map(NodeId::value).orElse("unknown"));
+            LOG.atInfo()
+                    .addKeyValue("leader", leader.map(NodeId::value).orElse("unknown"))
+                    .log("event=deciding_ended");
         }
         if (leader.isPresent()) {
             committedRecords.onLeaderKnown();
@@ -500,7 +505,10 @@ public final class ControllerCore {
             if (!registered) {
                 liveness.forget(key);
             } else if (log.isLeading()) {
-                LOG.info("event=replica_dead group={} broker={}", key.group(), key.id());
+                LOG.atInfo()
+                        .addKeyValue("group", key.group())
+                        .addKeyValue("broker", key.id())
+                        .log("event=replica_dead");
                 elections.mayBeNeeded(key.group());
             }
         }

@@ -1,5 +1,7 @@
 package io.mqcontroller.controller.loop;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.mqcontroller.controller.api.ControllerObserver;
 import io.mqcontroller.controller.liveness.HeartbeatRelay;
@@ -95,7 +97,10 @@ final class HeartbeatForwarding {
                 liveness.closed(relayed.from(), connection, clock.nowMs());
             }
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
-            LOG.warn("event=relay_unreadable from={} reason=\"{}\"", relayed.from(), e.getMessage());
+            LOG.atWarn()
+                    .addKeyValue("from", relayed.from())
+                    .addKeyValue("reason", quoted(e.getMessage()))
+                    .log("event=relay_unreadable");
         }
     }
 

@@ -128,13 +128,13 @@ final class HeartbeatIntake {
         }
         if (clock.nowMs() >= epochLogDueMs) {
             epochLogDueMs = clock.nowMs() + LOG_INTERVAL_MS;
-            LOG.warn(
-                    "event=epoch_not_believed group={} broker={} address={} claimed={} assigned={}",
-                    report.group(),
-                    report.id(),
-                    report.address(),
-                    claimed,
-                    assigned);
+            LOG.atWarn()
+                    .addKeyValue("group", report.group())
+                    .addKeyValue("broker", report.id())
+                    .addKeyValue("address", report.address())
+                    .addKeyValue("claimed", claimed)
+                    .addKeyValue("assigned", assigned)
+                    .log("event=epoch_not_believed");
         }
         return report.withoutEpochs();
     }

@@ -1,5 +1,7 @@
 package io.mqcontroller.controller.loop;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.controller.api.AssessedView;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerObserver;
@@ -215,11 +217,12 @@ final class RequestHandler {
         marks.onRegistered(key);
         liveness.listensForCopies(key, request.haAddress());
         if (registered.group().isMixed()) {
-            LOG.info(
-                    "event=group_mixed group={} broker={} agent={} effect=\"the rule of the weaker one holds\"",
-                    key.group(),
-                    key.id(),
-                    request.agent());
+            LOG.atInfo()
+                    .addKeyValue("group", key.group())
+                    .addKeyValue("broker", key.id())
+                    .addKeyValue("agent", request.agent())
+                    .addKeyValue("effect", quoted("the rule of the weaker one holds"))
+                    .log("event=group_mixed");
         }
         if (registered.group().isMaster(request.id())) {
             elections.onMasterRestarted(registered.group(), request.id(), request.address(), request.connection());
@@ -228,7 +231,11 @@ final class RequestHandler {
         leases.table().restarted(key.group(), request.id());
         liveness.introduce(key, request.address(), request.connection().value(), true, clock.nowMs());
         if (registered.adopted()) {
-            LOG.warn("event=replica_adopted group={} broker={} address={}", key.group(), key.id(), request.address());
+            LOG.atWarn()
+                    .addKeyValue("group", key.group())
+                    .addKeyValue("broker", key.id())
+                    .addKeyValue("address", request.address())
+                    .log("event=replica_adopted");
             observer.onReplicaAdopted(key.group(), key.id());
             elections.mayBeNeeded(key.group());
         }

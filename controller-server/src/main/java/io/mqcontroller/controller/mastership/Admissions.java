@@ -1,5 +1,7 @@
 package io.mqcontroller.controller.mastership;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.controller.api.WaitingHost;
 import io.mqcontroller.controller.decide.Decision;
 import io.mqcontroller.controller.decide.HostRules;
@@ -141,7 +143,11 @@ public final class Admissions implements LeaderTask {
         WaitingHost waiting = new WaitingHost(group.key(), host, id, clock.wallMs());
         if (log.isLeading() && liveness.waiting().add(waiting, clock.nowMs()) && clock.nowMs() >= logDueMs) {
             logDueMs = clock.nowMs() + LOG_INTERVAL_MS;
-            LOG.warn("event=host_waits group={} host={} remedy=\"{}\"", group.key(), host, waiting.command());
+            LOG.atWarn()
+                    .addKeyValue("group", group.key())
+                    .addKeyValue("host", host)
+                    .addKeyValue("remedy", quoted(waiting.command()))
+                    .log("event=host_waits");
         }
         String remedy = "run \"" + waiting.command() + "\" on a controller's machine, or add " + host
                 + " to the controllers' trustedHosts";

@@ -1,5 +1,7 @@
 package io.mqcontroller.controller.mastership;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.controller.api.AgentRole;
 import io.mqcontroller.controller.api.ControllerService.AgentHeartbeat;
 import io.mqcontroller.controller.api.ControllerService.SwitchOver;
@@ -36,12 +38,17 @@ public final class DamagedMasters {
             assessor.assess(group).successors(GroupAssessment.Options.DEFAULT).stream()
                     .findFirst()
                     .ifPresent(heir -> {
-                        LOG.warn(
-                                "event=damaged_master_replaced group={} master={} to={} damage=\"{}\"",
-                                group.key(),
-                                heartbeat.id(),
-                                heir,
-                                heartbeat.status().getLogComparison().getDamage());
+                        LOG.atWarn()
+                                .addKeyValue("group", group.key())
+                                .addKeyValue("master", heartbeat.id())
+                                .addKeyValue("to", heir)
+                                .addKeyValue(
+                                        "damage",
+                                        quoted(heartbeat
+                                                .status()
+                                                .getLogComparison()
+                                                .getDamage()))
+                                .log("event=damaged_master_replaced");
                         switchOvers.order(group, SwitchOver.byDefault(group.key(), heir), reply -> {});
                     });
         }

@@ -1,5 +1,7 @@
 package io.mqcontroller.controller.mastership;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.controller.api.ControllerObserver;
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.ControllerService.Drain;
@@ -122,7 +124,10 @@ public final class Drains implements LeaderTask {
         } else if (records.isEmpty()) {
             log.confirm(answer, new Reply.Done<>(new Drained(meant, false)));
         } else {
-            LOG.info("event=drain_asked drained={} replicas=\"{}\"", request.drained(), request.describe());
+            LOG.atInfo()
+                    .addKeyValue("drained", request.drained())
+                    .addKeyValue("replicas", quoted(request.describe()))
+                    .log("event=drain_asked");
             log.append(records, answer, new Reply.Done<>(new Drained(meant, true)));
         }
     }

@@ -159,12 +159,12 @@ public final class Elections implements LeaderTask {
     public void onMasterRestarted(BrokerGroup group, BrokerId id, String address, ConnectionId connection) {
         liveness.restart(new ReplicaKey(group.key(), id), address, connection.value(), clock.nowMs());
         softState(group.key()).restarted(group, id);
-        LOG.info(
-                "event=master_restarted group={} broker={} address={} masterEpoch={}",
-                group.key(),
-                id,
-                address,
-                group.masterEpoch());
+        LOG.atInfo()
+                .addKeyValue("group", group.key())
+                .addKeyValue("broker", id)
+                .addKeyValue("address", address)
+                .addKeyValue("masterEpoch", group.masterEpoch())
+                .log("event=master_restarted");
     }
 
     /** Looks at the groups that may need an election; at the rest of very many in the next turns. */
@@ -180,7 +180,7 @@ public final class Elections implements LeaderTask {
             try {
                 log.group(key).ifPresent(this::reconcile);
             } catch (RuntimeException e) {
-                LOG.error("event=election_failed group={}", key, e);
+                LOG.atError().addKeyValue("group", key).setCause(e).log("event=election_failed");
                 observer.onTaskFailed("election", e);
             }
         }
@@ -449,13 +449,14 @@ public final class Elections implements LeaderTask {
             long waitMs = untilMs.getAsLong() - clock.nowMs();
             lookAgainAt(untilMs.getAsLong(), group);
             observer.onElectionHeldUp(group.key(), waitMs);
-            LOG.info(
-                    "event=election_waits_for_lease group={} master={} masterEpoch={} reason={} wait_ms={}",
-                    group.key(),
-                    group.master().map(BrokerId::toString).orElse("none"),
-                    group.masterEpoch(),
-                    change.reason(),
-                    waitMs);
+            LOG.atInfo()
+                    .addKeyValue("group", group.key())
+                    .addKeyValue(
+                            "master", group.master().map(BrokerId::toString).orElse("none"))
+                    .addKeyValue("masterEpoch", group.masterEpoch())
+                    .addKeyValue("reason", change.reason())
+                    .addKeyValue("wait_ms", waitMs)
+                    .log("event=election_waits_for_lease");
         }
         return untilMs.isPresent();
     }

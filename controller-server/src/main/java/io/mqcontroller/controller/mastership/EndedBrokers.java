@@ -70,11 +70,11 @@ public final class EndedBrokers {
             leases.table().giveBack(group);
             ended.downMs().ifPresent(downMs -> elections.onMasterDown(group, clock.nowMs() - downMs));
             observer.onLeaseGivenBack(group.key());
-            LOG.info(
-                    "event=master_ended group={} broker={} masterEpoch={}",
-                    group.key(),
-                    ended.id(),
-                    ended.masterEpoch());
+            LOG.atInfo()
+                    .addKeyValue("group", group.key())
+                    .addKeyValue("broker", ended.id())
+                    .addKeyValue("masterEpoch", ended.masterEpoch())
+                    .log("event=master_ended");
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.mqcontroller.controller.mastership;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.controller.api.ControllerObserver;
 import io.mqcontroller.controller.decide.EligibilityReport;
 import io.mqcontroller.controller.state.BrokerGroup;
@@ -28,11 +30,11 @@ final class FailedElections {
         state.failedSet = failedSet;
         String why = EligibilityReport.nobodyIn(group, live);
         if (lines.admits(new Object(), nowMs)) {
-            LOG.warn(
-                    "event=no_eligible_replica group={} reason=\"{}\" skipped={}",
-                    group.key(),
-                    why,
-                    lines.takeSkipped());
+            LOG.atWarn()
+                    .addKeyValue("group", group.key())
+                    .addKeyValue("reason", quoted(why))
+                    .addKeyValue("skipped", lines.takeSkipped())
+                    .log("event=no_eligible_replica");
         }
         observer.onNobodyEligible(group.key(), why);
     }

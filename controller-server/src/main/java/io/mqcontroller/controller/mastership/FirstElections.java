@@ -1,5 +1,7 @@
 package io.mqcontroller.controller.mastership;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.controller.api.WaitingHost;
 import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.controller.decide.ConvertedGroup;
@@ -160,7 +162,10 @@ public final class FirstElections {
     private void begin(BrokerGroup group, GroupSoftState state) {
         if (state.firstElectionSinceMs == GroupSoftState.NEVER) {
             state.firstElectionSinceMs = clock.nowMs();
-            LOG.info("event=first_election_waits group={} for=\"replicas with newer data\"", group.key());
+            LOG.atInfo()
+                    .addKeyValue("group", group.key())
+                    .addKeyValue("for", quoted("replicas with newer data"))
+                    .log("event=first_election_waits");
         }
     }
 

@@ -66,7 +66,10 @@ public final class GroupMinimums implements LeaderTask {
         if (minimum != group.minimum() && (inUse || allKnowMinimums.getAsBoolean())) {
             inUse = true;
             log.append(List.of(new MetadataRecord.MinimumChanged(group.key(), minimum)));
-            LOG.info("event=group_minimum_changed group={} minInSyncReplicas={}", group.key(), minimum);
+            LOG.atInfo()
+                    .addKeyValue("group", group.key())
+                    .addKeyValue("minInSyncReplicas", minimum)
+                    .log("event=group_minimum_changed");
         }
         return minimum;
     }

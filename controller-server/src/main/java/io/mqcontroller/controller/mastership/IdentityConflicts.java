@@ -182,12 +182,12 @@ public final class IdentityConflicts implements LeaderTask {
         boolean ownerSpoke = silentMs >= 0 && nowMs - silentMs > claim.firstMs;
         if (!claim.copy && (certain || ownerSpoke)) {
             claim.copy = true;
-            LOG.warn(
-                    "event=broker_id_conflict group={} broker={} kept={} refused={}",
-                    key.group(),
-                    key.id(),
-                    ownerOf(key),
-                    claimant.address());
+            LOG.atWarn()
+                    .addKeyValue("group", key.group())
+                    .addKeyValue("broker", key.id())
+                    .addKeyValue("kept", ownerOf(key))
+                    .addKeyValue("refused", claimant.address())
+                    .log("event=broker_id_conflict");
         }
         return Optional.of(claim);
     }

@@ -1,5 +1,7 @@
 package io.mqcontroller.controller.mastership;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.controller.api.ControllerObserver;
 import io.mqcontroller.controller.api.ControllerService.AgentHeartbeat;
 import io.mqcontroller.controller.api.LeaseRefusal;
@@ -57,18 +59,20 @@ public final class LeaseGrants {
                     .ifPresent(successor -> elections.softState(group.key()).stopsFor(group, successor));
             elections.mayBeNeeded(group.key());
             observer.onLeaseGivenBack(group.key());
-            LOG.info(
-                    "event=master_resigned group={} broker={} masterEpoch={} to={} reason=\"{}\"",
-                    group.key(),
-                    heartbeat.id(),
-                    group.masterEpoch(),
-                    heartbeat
-                            .handOver()
-                            .to()
-                            .or(heartbeat.handOver()::successor)
-                            .map(BrokerId::toString)
-                            .orElse("anybody"),
-                    Unfitness.textOf(heartbeat.unfit()));
+            LOG.atInfo()
+                    .addKeyValue("group", group.key())
+                    .addKeyValue("broker", heartbeat.id())
+                    .addKeyValue("masterEpoch", group.masterEpoch())
+                    .addKeyValue(
+                            "to",
+                            heartbeat
+                                    .handOver()
+                                    .to()
+                                    .or(heartbeat.handOver()::successor)
+                                    .map(BrokerId::toString)
+                                    .orElse("anybody"))
+                    .addKeyValue("reason", quoted(Unfitness.textOf(heartbeat.unfit())))
+                    .log("event=master_resigned");
         }
     }
 

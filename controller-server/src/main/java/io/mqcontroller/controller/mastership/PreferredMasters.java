@@ -110,11 +110,11 @@ public final class PreferredMasters implements LeaderTask {
     private void begin(Map.Entry<GroupKey, Waiting> due) {
         waiting.remove(due.getKey());
         log.group(due.getKey()).ifPresent(group -> {
-            LOG.info(
-                    "event=preferred_master group={} preferred={} master={}",
-                    group.key(),
-                    due.getValue().preferred(),
-                    group.master().orElseThrow());
+            LOG.atInfo()
+                    .addKeyValue("group", group.key())
+                    .addKeyValue("preferred", due.getValue().preferred())
+                    .addKeyValue("master", group.master().orElseThrow())
+                    .log("event=preferred_master");
             // After a failure the preferred replica waits once more.
             switchOvers.order(
                     group, SwitchOver.byDefault(group.key(), due.getValue().preferred()), outcome -> {});

@@ -110,26 +110,27 @@ public final class RecordCorrections implements LeaderTask {
         unconfirmed.remove(correction.group());
         correctedMs.put(correction.group(), clock.nowMs());
         elections.mayBeNeeded(correction.group());
-        LOG.warn(
-                "event=record_corrected group={} masterEpoch={} syncStateSet={}",
-                correction.group(),
-                correction.masterEpoch(),
-                correction.syncStateSet().describeMembers());
+        LOG.atWarn()
+                .addKeyValue("group", correction.group())
+                .addKeyValue("masterEpoch", correction.masterEpoch())
+                .addKeyValue("syncStateSet", correction.syncStateSet().describeMembers())
+                .log("event=record_corrected");
     }
 
     private static void logDispute(AgentHeartbeat heartbeat, BrokerGroup group) {
-        LOG.warn(
-                "event=record_contradicted group={} masterEpoch={} syncStateSetEpoch={} broker={} role={} roleEpoch={}"
-                        + " knownMasterEpoch={} knownSyncStateSetEpoch={} lastEpoch={}",
-                group.key(),
-                group.masterEpoch(),
-                group.syncStateSet().epoch(),
-                heartbeat.id(),
-                heartbeat.role(),
-                heartbeat.roleEpoch(),
-                heartbeat.knownMasterEpoch(),
-                heartbeat.known().syncStateSet().epoch(),
-                heartbeat.lastEpoch());
+        LOG.atWarn()
+                .addKeyValue("group", group.key())
+                .addKeyValue("masterEpoch", group.masterEpoch())
+                .addKeyValue("syncStateSetEpoch", group.syncStateSet().epoch())
+                .addKeyValue("broker", heartbeat.id())
+                .addKeyValue("role", heartbeat.role())
+                .addKeyValue("roleEpoch", heartbeat.roleEpoch())
+                .addKeyValue("knownMasterEpoch", heartbeat.knownMasterEpoch())
+                .addKeyValue(
+                        "knownSyncStateSetEpoch",
+                        heartbeat.known().syncStateSet().epoch())
+                .addKeyValue("lastEpoch", heartbeat.lastEpoch())
+                .log("event=record_contradicted");
     }
 
     @Override

@@ -57,11 +57,11 @@ public final class SlowMasters {
                 group.key(),
                 new Replacement(
                         group.masterEpoch(), nowMs, last == null ? FIRST_QUIET_MS : last.quietMs() * QUIET_GROWS_BY));
-        LOG.warn(
-                "event=slow_master_replaced group={} master={} sync_wait_ms={}",
-                group.key(),
-                heartbeat.id(),
-                heartbeat.status().getHealth().getSyncWaitMs());
+        LOG.atWarn()
+                .addKeyValue("group", group.key())
+                .addKeyValue("master", heartbeat.id())
+                .addKeyValue("sync_wait_ms", heartbeat.status().getHealth().getSyncWaitMs())
+                .log("event=slow_master_replaced");
         return true;
     }
 

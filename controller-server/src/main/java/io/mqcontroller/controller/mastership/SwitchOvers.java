@@ -1,5 +1,7 @@
 package io.mqcontroller.controller.mastership;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.controller.api.AgentRole;
 import io.mqcontroller.controller.api.ControllerObserver;
 import io.mqcontroller.controller.api.ControllerService.AgentHeartbeat;
@@ -188,13 +190,13 @@ public final class SwitchOvers implements LeaderTask {
         underWay.put(
                 group.key(),
                 new UnderWay(order, group.master().orElseThrow(), group.masterEpoch(), untilMs, clock.nowMs(), answer));
-        LOG.info(
-                "event=switch_over_ordered group={} master={} masterEpoch={} to={} limit_ms={}",
-                group.key(),
-                group.master().orElseThrow(),
-                group.masterEpoch(),
-                request.to(),
-                request.limitMs());
+        LOG.atInfo()
+                .addKeyValue("group", group.key())
+                .addKeyValue("master", group.master().orElseThrow())
+                .addKeyValue("masterEpoch", group.masterEpoch())
+                .addKeyValue("to", request.to())
+                .addKeyValue("limit_ms", request.limitMs())
+                .log("event=switch_over_ordered");
     }
 
     /** The order for the sender of this heartbeat, if it is master. Takes in its report on an earlier order. */
@@ -209,12 +211,12 @@ public final class SwitchOvers implements LeaderTask {
         if (!heartbeat.handOver().failed().isEmpty()) {
             underWay.remove(heartbeat.group());
             refuse(one.answer, heartbeat.handOver().failed());
-            LOG.info(
-                    "event=switch_over_given_up group={} master={} to={} reason=\"{}\"",
-                    heartbeat.group(),
-                    heartbeat.id(),
-                    one.order.to(),
-                    heartbeat.handOver().failed());
+            LOG.atInfo()
+                    .addKeyValue("group", heartbeat.group())
+                    .addKeyValue("master", heartbeat.id())
+                    .addKeyValue("to", one.order.to())
+                    .addKeyValue("reason", quoted(heartbeat.handOver().failed()))
+                    .log("event=switch_over_given_up");
         }
         return Optional.empty();
     }
@@ -258,7 +260,11 @@ public final class SwitchOvers implements LeaderTask {
                 + "; "
                 + changed.master().map(id -> "replica " + id + " is master").orElse("the group has no master")
                 + " under masterEpoch " + changed.masterEpoch() + ". See the broker log of replica " + waiting.to;
-        LOG.warn("event=switch_over_failed group={} to={} reason=\"{}\"", changed.group(), waiting.to, message);
+        LOG.atWarn()
+                .addKeyValue("group", changed.group())
+                .addKeyValue("to", waiting.to)
+                .addKeyValue("reason", quoted(message))
+                .log("event=switch_over_failed");
         refuse(waiting.answer, message);
     }
 
@@ -326,12 +332,12 @@ public final class SwitchOvers implements LeaderTask {
 
     private void succeed(BrokerGroup group, Promoting waiting) {
         if (waiting.changed) {
-            LOG.info(
-                    "event=switched_over group={} master={} masterEpoch={} took_ms={}",
-                    group.key(),
-                    waiting.to,
-                    waiting.masterEpoch,
-                    clock.nowMs() - waiting.askedMs);
+            LOG.atInfo()
+                    .addKeyValue("group", group.key())
+                    .addKeyValue("master", waiting.to)
+                    .addKeyValue("masterEpoch", waiting.masterEpoch)
+                    .addKeyValue("took_ms", clock.nowMs() - waiting.askedMs)
+                    .log("event=switched_over");
         }
         log.confirm(waiting.answer, new Reply.Done<>(new Elected(RoleViews.of(group, liveness), waiting.changed)));
     }

@@ -56,7 +56,12 @@ final class UnknownReplicas {
         }
         log.append(accepted.records());
         observer.onReplicaAdopted(group.key(), id);
-        LOG.warn("event=replica_adopted group={} broker={} address={} cause=heartbeat", group.key(), id, address);
+        LOG.atWarn()
+                .addKeyValue("group", group.key())
+                .addKeyValue("broker", id)
+                .addKeyValue("address", address)
+                .addKeyValue("cause", "heartbeat")
+                .log("event=replica_adopted");
         return accepted.result().group();
     }
 

@@ -82,7 +82,7 @@ public final class ConfigCommand extends CommandGroup {
                                 session().environment(),
                                 session().userHome())
                         .notices()
-                        .forEach(notice -> notes.add(notice.replaceFirst("^event=\\S+ ", "")));
+                        .forEach(notice -> notes.add(notice.details()));
                 return List.of();
             } catch (InvalidConfigException e) {
                 return e.mistakes();

@@ -1,5 +1,7 @@
 package io.mqcontroller.server.access;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import com.google.protobuf.ByteString;
 import io.mqcontroller.controller.config.AccessSettings;
 import io.mqcontroller.controller.config.AccessSettings.Demand;
@@ -301,12 +303,13 @@ public final class AccessControl {
             return Optional.empty();
         }
         if (needed == Right.OPERATE && AUDIT_THROTTLE.admits()) {
-            AUDIT.warn(
-                    "event=audit kind=REFUSED by=\"{}\" what=\"{}\" lacks=\"{}\" skipped={}",
-                    caller,
-                    request,
-                    lack.get(),
-                    AUDIT_THROTTLE.takeSkipped());
+            AUDIT.atWarn()
+                    .addKeyValue("kind", "REFUSED")
+                    .addKeyValue("by", quoted(caller))
+                    .addKeyValue("what", quoted(request))
+                    .addKeyValue("lacks", quoted(lack.get()))
+                    .addKeyValue("skipped", AUDIT_THROTTLE.takeSkipped())
+                    .log("event=audit");
         }
         return Optional.of(explain(caller, needed, request, lack.get()));
     }

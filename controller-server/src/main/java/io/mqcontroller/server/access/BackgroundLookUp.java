@@ -1,5 +1,7 @@
 package io.mqcontroller.server.access;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.List;
@@ -54,7 +56,7 @@ final class BackgroundLookUp {
         try {
             addresses = source.find();
         } catch (IOException e) {
-            LOG.debug("event=look_up_failed cause=\"{}\"", e.toString());
+            LOG.atDebug().addKeyValue("cause", quoted(e.toString())).log("event=look_up_failed");
         }
     }
 }

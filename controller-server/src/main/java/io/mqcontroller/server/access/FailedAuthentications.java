@@ -1,5 +1,7 @@
 package io.mqcontroller.server.access;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.proto.log.LogLimiter;
 import io.mqcontroller.server.port.ClientText;
 import java.util.EnumMap;
@@ -70,12 +72,12 @@ final class FailedAuthentications {
     void add(Protocol protocol, Caller caller, String user, String what, long nowMs) {
         LogLimiter log = logs.get(protocol);
         if (count(protocol, Source.of(caller, user), nowMs) && log.admits()) {
-            AUDIT.warn(
-                    "event=authentication_failed protocol={} remote=\"{}\" cause=\"{}\" skipped={}",
-                    protocol.name().toLowerCase(Locale.ROOT),
-                    caller,
-                    what,
-                    log.takeSkipped());
+            AUDIT.atWarn()
+                    .addKeyValue("protocol", protocol.name().toLowerCase(Locale.ROOT))
+                    .addKeyValue("remote", quoted(caller))
+                    .addKeyValue("cause", quoted(what))
+                    .addKeyValue("skipped", log.takeSkipped())
+                    .log("event=authentication_failed");
         }
     }
 

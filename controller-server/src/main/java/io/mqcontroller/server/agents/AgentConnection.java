@@ -306,7 +306,7 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
         try {
             answer = maker.get();
         } catch (RuntimeException e) {
-            LOG.error("event=answer_failed kind={}", frame.getKindCase(), e);
+            LOG.atError().addKeyValue("kind", frame.getKindCase()).setCause(e).log("event=answer_failed");
             answer = Replies.failed(StatusCode.UNKNOWN_OUTCOME, "cannot build the response: " + e);
         }
         if (answer.hasHeartbeat()) {

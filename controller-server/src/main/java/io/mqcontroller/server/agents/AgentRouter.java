@@ -350,7 +350,11 @@ final class AgentRouter {
     /** Answers a request that failed with an exception; it may have taken effect before. */
     private static ServerFrame.Builder failed(ClientFrame.KindCase kind, Throwable failure) {
         if (FAILURE_LOG.admits()) {
-            LOG.error("event=request_failed kind={} skipped={}", kind, FAILURE_LOG.takeSkipped(), failure);
+            LOG.atError()
+                    .addKeyValue("kind", kind)
+                    .addKeyValue("skipped", FAILURE_LOG.takeSkipped())
+                    .setCause(failure)
+                    .log("event=request_failed");
         }
         return Replies.failed(StatusCode.UNKNOWN_OUTCOME, "internal error: " + failure);
     }

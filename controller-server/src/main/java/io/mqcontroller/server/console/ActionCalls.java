@@ -1,5 +1,7 @@
 package io.mqcontroller.server.console;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.ControllerService.Drain;
 import io.mqcontroller.controller.api.ControllerService.ElectMaster;
@@ -168,12 +170,12 @@ final class ActionCalls {
             return said(400, needs);
         }
         return action.apply(target.get()).thenApply(answer -> {
-            LOG.info(
-                    "event=console_action what={} remote={} target=\"{}\" status={}",
-                    what,
-                    request.remote(),
-                    target.get(),
-                    answer.status());
+            LOG.atInfo()
+                    .addKeyValue("what", what)
+                    .addKeyValue("remote", request.remote())
+                    .addKeyValue("target", quoted(target.get()))
+                    .addKeyValue("status", answer.status())
+                    .log("event=console_action");
             return answer;
         });
     }

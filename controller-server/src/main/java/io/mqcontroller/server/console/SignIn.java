@@ -152,7 +152,10 @@ final class SignIn {
         String host = request.caller().host();
         if (password.filter(hash -> hash.matches(secret)).isEmpty()) {
             attempts.wrong(host);
-            LOG.warn("event=console_sign_in remote={} result=refused", request.remote());
+            LOG.atWarn()
+                    .addKeyValue("remote", request.remote())
+                    .addKeyValue("result", "refused")
+                    .log("event=console_sign_in");
             return wrongPassword();
         }
         attempts.right(host);
@@ -160,7 +163,10 @@ final class SignIn {
     }
 
     private Answer signedIn(Request request, Caller who, BooleanSupplier userCounts) {
-        LOG.info("event=console_sign_in remote={} result=done", request.remote());
+        LOG.atInfo()
+                .addKeyValue("remote", request.remote())
+                .addKeyValue("result", "done")
+                .log("event=console_sign_in");
         // The new cookie replaces the old one, so no sign-out could end the old session and the streams of other tabs.
         sessions.end(token(request));
         return withCookie(

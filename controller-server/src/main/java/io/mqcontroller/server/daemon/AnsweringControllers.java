@@ -1,5 +1,7 @@
 package io.mqcontroller.server.daemon;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ClusterRequest;
 import io.mqcontroller.raft.core.NodeId;
@@ -77,7 +79,7 @@ final class AnsweringControllers implements Supplier<Map<NodeId, Boolean>> {
             }
             known = told;
         } catch (CallException | RuntimeException e) {
-            LOG.debug("event=controllers_not_asked cause=\"{}\"", e.toString());
+            LOG.atDebug().addKeyValue("cause", quoted(e.toString())).log("event=controllers_not_asked");
         } finally {
             nextNanos = System.nanoTime() + PAUSE_NANOS;
             asking.set(false);

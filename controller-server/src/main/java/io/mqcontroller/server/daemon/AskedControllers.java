@@ -1,5 +1,7 @@
 package io.mqcontroller.server.daemon;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.controller.reports.BrokersReport;
 import io.mqcontroller.proto.controller.BrokersRequest;
 import io.mqcontroller.proto.controller.GroupsReply;
@@ -42,7 +44,7 @@ record AskedControllers(LeaderPage page, AnsweringControllers others, LeaderClie
         try {
             return Optional.of(BrokersAnswers.read(reply.getBrokers()));
         } catch (IllegalArgumentException newer) {
-            LOG.debug("event=brokers_not_read cause=\"{}\"", newer.toString());
+            LOG.atDebug().addKeyValue("cause", quoted(newer.toString())).log("event=brokers_not_read");
             return Optional.empty();
         }
     }

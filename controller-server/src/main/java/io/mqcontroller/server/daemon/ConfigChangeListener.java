@@ -21,11 +21,11 @@ final class ConfigChangeListener {
         live.whenChanged(changed -> {
             trusted.awaitUpdate();
             loop.changePolicy(policy(live));
-            LOG.info(
-                    "event=config_changed enableElectUncleanMaster={} notifyBrokerRoleChanged={} remote={}",
-                    live.enableElectUncleanMaster(),
-                    live.notifyBrokerRoleChanged(),
-                    changed.by());
+            LOG.atInfo()
+                    .addKeyValue("enableElectUncleanMaster", live.enableElectUncleanMaster())
+                    .addKeyValue("notifyBrokerRoleChanged", live.notifyBrokerRoleChanged())
+                    .addKeyValue("remote", changed.by())
+                    .log("event=config_changed");
             changed.values()
                     .forEach(
                             (key, values) -> actions.configChanged(key, values.before(), values.after(), changed.by()));

@@ -1,5 +1,7 @@
 package io.mqcontroller.server.daemon;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.controller.api.ConnectionIds;
 import io.mqcontroller.controller.api.RoleNotifier;
 import io.mqcontroller.controller.config.ConfigLoader.Loaded;
@@ -102,7 +104,7 @@ final class ControllerDaemon implements AutoCloseable {
         config = loaded.config();
         live = loaded.live();
         this.faults = (what, cause) -> {
-            LOG.error("event=fatal what=\"{}\"", what, cause);
+            LOG.atError().addKeyValue("what", quoted(what)).setCause(cause).log("event=fatal");
             faults.onFatal(what, cause);
         };
         this.version = version;
@@ -139,21 +141,21 @@ final class ControllerDaemon implements AutoCloseable {
             Loaded loaded, String version, FaultHandler faults, Optional<Supplier<Set<String>>> routed)
             throws IOException {
         ControllerDaemon daemon = new ControllerDaemon(loaded, version, faults);
-        loaded.notices().forEach(LOG::info);
+        loaded.notices().forEach(notice -> notice.logTo(LOG));
         try {
             daemon.startParts(routed);
         } catch (IOException | RuntimeException | Error e) {
             daemon.close();
             throw e;
         }
-        LOG.info(
-                "event=started version={} cluster={} self={} members=\"{}\" http_port={} store={}",
-                version,
-                daemon.config.cluster(),
-                daemon.config.self(),
-                daemon.config.members(),
-                daemon.config.get(Settings.HTTP_PORT),
-                daemon.config.store());
+        LOG.atInfo()
+                .addKeyValue("version", version)
+                .addKeyValue("cluster", daemon.config.cluster())
+                .addKeyValue("self", daemon.config.self())
+                .addKeyValue("members", quoted(daemon.config.members()))
+                .addKeyValue("http_port", daemon.config.get(Settings.HTTP_PORT))
+                .addKeyValue("store", daemon.config.store())
+                .log("event=started");
         return daemon;
     }
 
@@ -363,11 +365,14 @@ final class ControllerDaemon implements AutoCloseable {
         SortedSet<NodeId> inForce =
                 new TreeSet<>(recovered.configuration().members().keySet());
         if (!inForce.isEmpty() && !inForce.equals(config.members().keySet())) {
-            LOG.warn(
-                    "event=members_differ in_file=\"{}\" in_force=\"{}\" cause=\"controllerDLegerPeers"
-                            + " applies only to the first start; after that the Raft log defines the members\"",
-                    config.members().keySet(),
-                    recovered.configuration());
+            LOG.atWarn()
+                    .addKeyValue("in_file", quoted(config.members().keySet()))
+                    .addKeyValue("in_force", quoted(recovered.configuration()))
+                    .addKeyValue(
+                            "cause",
+                            quoted("controllerDLegerPeers applies only to the first start; after that the Raft log"
+                                    + " defines the members"))
+                    .log("event=members_differ");
         }
     }
 
@@ -395,6 +400,6 @@ final class ControllerDaemon implements AutoCloseable {
     public void close() {
         stopping = true;
         stops.run();
-        LOG.info("event=stopped self={}", config.self());
+        LOG.atInfo().addKeyValue("self", config.self()).log("event=stopped");
     }
 }

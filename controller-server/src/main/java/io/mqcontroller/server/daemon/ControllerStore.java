@@ -1,5 +1,7 @@
 package io.mqcontroller.server.daemon;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.controller.config.ControllerConfig;
 import io.mqcontroller.proto.files.PrivateFiles;
 import io.mqcontroller.raft.core.Configuration;
@@ -26,7 +28,8 @@ import org.slf4j.LoggerFactory;
 final class ControllerStore {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerStore.class);
 
-    static final PrivateFiles PRIVATE_FILES = new PrivateFiles(line -> LOG.warn("event=file_mode what=\"{}\"", line));
+    static final PrivateFiles PRIVATE_FILES = new PrivateFiles(
+            line -> LOG.atWarn().addKeyValue("what", quoted(line)).log("event=file_mode"));
 
     /** The entries of a store, with their drafts and what a repair has set aside. */
     private static final Pattern ENTRY =
@@ -45,7 +48,10 @@ final class ControllerStore {
         try {
             return open(config);
         } catch (DiskFullException noRoom) {
-            LOG.error("event=disk_full what=\"{}\" now=\"the reserve is freed\"", noRoom.getMessage());
+            LOG.atError()
+                    .addKeyValue("what", quoted(noRoom.getMessage()))
+                    .addKeyValue("now", quoted("the reserve is freed"))
+                    .log("event=disk_full");
             reserve.free();
             return open(config);
         }

@@ -1,5 +1,7 @@
 package io.mqcontroller.server.daemon;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import io.mqcontroller.controller.api.ControllerView;
@@ -183,7 +185,10 @@ final class DaemonInspector implements NodeInspector {
         Optional<ch.qos.logback.classic.Logger> found = named(logger);
         found.ifPresent(it -> {
             it.setLevel(Level.toLevel(level));
-            LOG.info("event=log_level_changed logger={} level={}", it.getName(), level);
+            LOG.atInfo()
+                    .addKeyValue("logger", it.getName())
+                    .addKeyValue("level", level)
+                    .log("event=log_level_changed");
         });
         if (logger.equals(CONTROLLER)) {
             setLogLevel(SERVER, level);
@@ -207,13 +212,15 @@ final class DaemonInspector implements NodeInspector {
         Optional<LiveConfig.Refused> refused =
                 dryRun ? live.wouldRefuse(key, value) : live.change(Map.of(key, value), by);
         if (!dryRun) {
-            LOG.info(
-                    "event=config_change_asked key={} before=\"{}\" wanted=\"{}\" refused=\"{}\" remote={}",
-                    key,
-                    LiveConfig.shown(key, before),
-                    LiveConfig.shown(key, value),
-                    refused.map(LiveConfig.Refused::message).orElse(""),
-                    by);
+            LOG.atInfo()
+                    .addKeyValue("key", key)
+                    .addKeyValue("before", quoted(LiveConfig.shown(key, before)))
+                    .addKeyValue("wanted", quoted(LiveConfig.shown(key, value)))
+                    .addKeyValue(
+                            "refused",
+                            quoted(refused.map(LiveConfig.Refused::message).orElse("")))
+                    .addKeyValue("remote", by)
+                    .log("event=config_change_asked");
         }
         return new ConfigChange(before, refused.map(LiveConfig.Refused::message));
     }

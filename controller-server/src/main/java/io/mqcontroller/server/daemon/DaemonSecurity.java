@@ -1,5 +1,7 @@
 package io.mqcontroller.server.daemon;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.controller.config.AccessSettings;
 import io.mqcontroller.controller.config.ConfigLoader.Loaded;
 import io.mqcontroller.controller.config.ControllerConfig;
@@ -124,9 +126,12 @@ final class DaemonSecurity {
     void watch(EventLoops loops, Supplier<RaftStatus> status, Consumer<Boolean> brokersWait) {
         members.watch(() -> status.get().configuration());
         if (config.access().demand() == AccessSettings.Demand.FALSE) {
-            LOG.info(
-                    "event=open_to_everybody cause=\"authenticationEnabled is false: whoever reaches the port may do all;"
-                            + " remove that line to serve only trusted hosts\"");
+            LOG.atInfo()
+                    .addKeyValue(
+                            "cause",
+                            quoted("authenticationEnabled is false: whoever reaches the port may do all; remove"
+                                    + " that line to serve only trusted hosts"))
+                    .log("event=open_to_everybody");
         }
         CrowdWatch crowd = new CrowdWatch(brokersWait);
         tls.whenCrowded(crowd::somebodyWaits);
@@ -175,7 +180,7 @@ final class DaemonSecurity {
         } catch (IOException e) {
             String problem = e.getMessage() + "; until that is fixed, the file can only take access away";
             if (problemWithUsers.isEmpty()) {
-                LOG.warn("event=users_refused cause=\"{}\"", problem);
+                LOG.atWarn().addKeyValue("cause", quoted(problem)).log("event=users_refused");
             }
             take(users.remainingWith(config.access()));
             problemWithUsers = Optional.of(problem);
@@ -186,20 +191,22 @@ final class DaemonSecurity {
         if (!read.equals(users)) {
             users = read;
             access.use(read);
-            LOG.info("event=users_taken names=\"{}\"", read.byName().keySet());
+            LOG.atInfo().addKeyValue("names", quoted(read.byName().keySet())).log("event=users_taken");
             warnOf(read);
         }
     }
 
     private static void warnOf(Users users) {
-        users.warning().ifPresent(warning -> LOG.warn("event=users_refused cause=\"{}\"", warning));
+        users.warning()
+                .ifPresent(warning ->
+                        LOG.atWarn().addKeyValue("cause", quoted(warning)).log("event=users_refused"));
     }
 
     private void onBlockingThread(Runnable work) {
         try {
             mayBlock.execute(work);
         } catch (RejectedExecutionException tooMuchToDo) {
-            LOG.debug("event=security_files_later cause=busy");
+            LOG.atDebug().addKeyValue("cause", "busy").log("event=security_files_later");
         }
     }
 
@@ -230,7 +237,10 @@ final class DaemonSecurity {
             marked = inForce;
         } catch (IOException e) {
             if (markLog.admits()) {
-                LOG.warn("event=authentication_not_marked file={} cause=\"{}\"", marker, e.toString());
+                LOG.atWarn()
+                        .addKeyValue("file", marker)
+                        .addKeyValue("cause", quoted(e.toString()))
+                        .log("event=authentication_not_marked");
             }
         }
     }

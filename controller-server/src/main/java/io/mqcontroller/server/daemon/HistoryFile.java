@@ -1,5 +1,7 @@
 package io.mqcontroller.server.daemon;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.proto.controller.SavedHistory;
 import io.mqcontroller.proto.files.FileSync;
@@ -62,7 +64,10 @@ final class HistoryFile implements AutoCloseable {
                     saved.getEventsList().stream().map(EventAnswers::read).toList());
             savedRevision = history.revision();
         } catch (IOException | IllegalArgumentException e) {
-            LOG.warn("event=history_not_restored file={} reason=\"{}\"", file, e.getMessage());
+            LOG.atWarn()
+                    .addKeyValue("file", file)
+                    .addKeyValue("reason", quoted(e.getMessage()))
+                    .log("event=history_not_restored");
         }
     }
 
@@ -80,7 +85,10 @@ final class HistoryFile implements AutoCloseable {
             failing = false;
         } catch (IOException | RuntimeException e) {
             if (!failing) {
-                LOG.warn("event=history_not_saved file={} reason=\"{}\"", file, e.toString());
+                LOG.atWarn()
+                        .addKeyValue("file", file)
+                        .addKeyValue("reason", quoted(e.toString()))
+                        .log("event=history_not_saved");
             }
             failing = true;
         }

@@ -1,5 +1,7 @@
 package io.mqcontroller.server.daemon;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.OperatorReply;
 import io.mqcontroller.proto.controller.OperatorRequest;
@@ -77,7 +79,10 @@ final class LeaderClient implements AutoCloseable {
                     .askAny(() -> ClientFrame.newBuilder().setOperator(request))
                     .getOperator());
         } catch (CallException | RuntimeException e) {
-            LOG.debug("event=leader_not_asked address={} cause=\"{}\"", address, e.toString());
+            LOG.atDebug()
+                    .addKeyValue("address", address)
+                    .addKeyValue("cause", quoted(e.toString()))
+                    .log("event=leader_not_asked");
             return Optional.empty();
         }
     }

@@ -1,5 +1,7 @@
 package io.mqcontroller.server.daemon;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ConfigReply;
 import io.mqcontroller.proto.controller.ConfigRequest;
@@ -78,7 +80,7 @@ final class LeaderPage implements Supplier<String> {
             try {
                 mayWait.execute(() -> ask(now.get(), address));
             } catch (RejectedExecutionException busy) {
-                LOG.debug("event=leader_page_unknown cause=\"too much waits\"");
+                LOG.atDebug().addKeyValue("cause", quoted("too much waits")).log("event=leader_page_unknown");
             }
         }
         return "";
@@ -96,7 +98,10 @@ final class LeaderPage implements Supplier<String> {
                     .collect(Collectors.toMap(ConfigValue::getKey, ConfigValue::getValue));
             known = new Known(Optional.of(whom), urlOf(endpoint.host(), values));
         } catch (CallException | RuntimeException e) {
-            LOG.debug("event=leader_page_unknown leader={} cause=\"{}\"", whom, e.toString());
+            LOG.atDebug()
+                    .addKeyValue("leader", whom)
+                    .addKeyValue("cause", quoted(e.toString()))
+                    .log("event=leader_page_unknown");
         }
     }
 

@@ -1,5 +1,7 @@
 package io.mqcontroller.server.daemon;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.raft.core.RoleName;
 import io.mqcontroller.raft.node.RaftNode;
 import java.util.Optional;
@@ -25,9 +27,9 @@ final class LeadershipHandover {
         }
         try {
             boolean handedOver = node.transferLeadership(Optional.empty()).get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
-            LOG.info("event=leadership_handed_over done={}", handedOver);
+            LOG.atInfo().addKeyValue("done", handedOver).log("event=leadership_handed_over");
         } catch (ExecutionException | TimeoutException e) {
-            LOG.warn("event=leadership_not_handed_over cause=\"{}\"", e.toString());
+            LOG.atWarn().addKeyValue("cause", quoted(e.toString())).log("event=leadership_not_handed_over");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

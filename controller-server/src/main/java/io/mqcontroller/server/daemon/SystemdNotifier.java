@@ -1,5 +1,7 @@
 package io.mqcontroller.server.daemon;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -79,6 +81,10 @@ final class SystemdNotifier {
     }
 
     private static void notTold(DomainSocketAddress systemd, String what, Throwable cause) {
-        LOG.warn("event=service_manager_not_told what={} socket=\"{}\" cause=\"{}\"", what, systemd, cause.toString());
+        LOG.atWarn()
+                .addKeyValue("what", what)
+                .addKeyValue("socket", quoted(systemd))
+                .addKeyValue("cause", quoted(cause.toString()))
+                .log("event=service_manager_not_told");
     }
 }

@@ -1,5 +1,7 @@
 package io.mqcontroller.server.http;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.server.access.Caller;
 import io.mqcontroller.server.http.HttpPage.Answer;
 import io.mqcontroller.server.http.HttpPage.Query;
@@ -202,7 +204,7 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<FullHttpReque
     }
 
     private static Answer failed(String path, Throwable cause) {
-        LOG.warn("event=http_page_failed path={}", path, cause);
+        LOG.atWarn().addKeyValue("path", path).setCause(cause).log("event=http_page_failed");
         return Answer.text(500, "cannot generate this page; see the controller's log\n");
     }
 
@@ -246,10 +248,10 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<FullHttpReque
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        LOG.debug(
-                "event=http_connection_failed remote={} cause=\"{}\"",
-                context.channel().remoteAddress(),
-                cause.toString());
+        LOG.atDebug()
+                .addKeyValue("remote", context.channel().remoteAddress())
+                .addKeyValue("cause", quoted(cause.toString()))
+                .log("event=http_connection_failed");
         context.close();
     }
 }

@@ -5,16 +5,18 @@ import ch.qos.logback.classic.pattern.ClassicConverter;
 import ch.qos.logback.classic.pattern.ThrowableProxyConverter;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
+import io.mqcontroller.proto.log.Quoted;
+import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.slf4j.helpers.MessageFormatter;
+import org.slf4j.event.KeyValuePair;
 
 /**
  * Writes a log event as one line of text, so that no value can forge a line or a field, whichever class logs it. Control characters
  * are escaped, a value cannot end its quotes, and each line of a stack trace is indented. {@code logback.xml} names this class.
  */
 public final class OneLineLayout extends PatternLayout {
-    private static final String HOLE = "{}";
     private static final Pattern FIELD = Pattern.compile("\"|\\s[\\w.]+=");
 
     public OneLineLayout() {
@@ -26,11 +28,7 @@ public final class OneLineLayout extends PatternLayout {
     private static final class Message extends ClassicConverter {
         @Override
         public String convert(ILoggingEvent event) {
-            Object[] arguments = event.getArgumentArray();
-            return escapeControls(
-                    arguments == null || event.getMessage() == null
-                            ? String.valueOf(event.getFormattedMessage())
-                            : filled(event.getMessage(), arguments));
+            return escapeControls(messageOf(event));
         }
     }
 
@@ -44,24 +42,20 @@ public final class OneLineLayout extends PatternLayout {
         }
     }
 
-    private static String filled(String template, Object[] arguments) {
-        StringBuilder line = new StringBuilder();
-        boolean inQuotes = false;
-        int next = 0;
-        int from = 0;
-        for (int at = template.indexOf(HOLE); at >= 0 && next < arguments.length; at = template.indexOf(HOLE, from)) {
-            String literal = template.substring(from, at);
-            inQuotes ^= literal.chars().filter(letter -> letter == '"').count() % 2 == 1;
-            line.append(literal);
-            String value = MessageFormatter.basicArrayFormat(HOLE, new Object[] {arguments[next++]});
-            boolean needsQuotes = !inQuotes
-                    && template.startsWith("=", at - 1)
-                    && FIELD.matcher(value).find();
-            String text = inQuotes || needsQuotes ? value.replace("\\", "\\\\").replace("\"", "\\\"") : value;
-            line.append(needsQuotes ? '"' + text + '"' : text);
-            from = at + HOLE.length();
+    /** The event's message, followed by its key-value pairs. */
+    static String messageOf(ILoggingEvent event) {
+        StringBuilder line = new StringBuilder().append(event.getFormattedMessage());
+        for (KeyValuePair pair : pairsOf(event)) {
+            String text = String.valueOf(pair.value);
+            boolean needsQuotes =
+                    !(pair.value instanceof Quoted) && FIELD.matcher(text).find();
+            line.append(' ').append(pair.key).append('=').append(needsQuotes ? new Quoted(text) : text);
         }
-        return line.append(template, from, template.length()).toString();
+        return line.toString();
+    }
+
+    static List<KeyValuePair> pairsOf(ILoggingEvent event) {
+        return Objects.requireNonNullElse(event.getKeyValuePairs(), List.of());
     }
 
     private static String escapeControls(String text) {

@@ -1,5 +1,7 @@
 package io.mqcontroller.server.port;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.proto.frame.Admitted;
 import io.mqcontroller.proto.frame.InputBuffer;
 import io.mqcontroller.proto.log.LogLimiter;
@@ -155,12 +157,15 @@ public final class ConnectionBudget {
         for (Channel displaced : add(channel, bytes)) {
             displaced.close();
             if (log.admits()) {
-                LOG.warn(
-                        "event=connection_displaced remote={} limit_bytes={} skipped={} cause=\"unauthenticated or slow clients"
-                                + " hold too much memory, so the oldest connection is closed\"",
-                        displaced.remoteAddress(),
-                        limitBytes,
-                        log.takeSkipped());
+                LOG.atWarn()
+                        .addKeyValue("remote", displaced.remoteAddress())
+                        .addKeyValue("limit_bytes", limitBytes)
+                        .addKeyValue("skipped", log.takeSkipped())
+                        .addKeyValue(
+                                "cause",
+                                quoted("unauthenticated or slow clients hold too much memory, so the oldest connection"
+                                        + " is closed"))
+                        .log("event=connection_displaced");
             }
         }
     }

@@ -1,5 +1,7 @@
 package io.mqcontroller.server.port;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.proto.log.LogLimiter;
 import io.mqcontroller.wire.CloseReason;
 import io.netty.channel.Channel;
@@ -27,24 +29,22 @@ public final class ConnectionLog {
 
     void cut(Channel channel, CloseReason reason, String detail) {
         if (reason != CloseReason.IDLE && cuts.admits()) {
-            LOG.warn(
-                    "event={} remote={} reason={} detail=\"{}\" skipped={}",
-                    cutEvent,
-                    channel.remoteAddress(),
-                    reason,
-                    detail,
-                    cuts.takeSkipped());
+            LOG.atWarn()
+                    .addKeyValue("remote", channel.remoteAddress())
+                    .addKeyValue("reason", reason)
+                    .addKeyValue("detail", quoted(detail))
+                    .addKeyValue("skipped", cuts.takeSkipped())
+                    .log("event=" + cutEvent);
         }
     }
 
     void failed(Channel channel, Throwable cause) {
         if (failures.admits()) {
-            LOG.warn(
-                    "event={} remote={} skipped={}",
-                    failedEvent,
-                    channel.remoteAddress(),
-                    failures.takeSkipped(),
-                    cause);
+            LOG.atWarn()
+                    .addKeyValue("remote", channel.remoteAddress())
+                    .addKeyValue("skipped", failures.takeSkipped())
+                    .setCause(cause)
+                    .log("event=" + failedEvent);
         }
     }
 }

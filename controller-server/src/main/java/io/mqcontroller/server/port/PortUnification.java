@@ -1,5 +1,7 @@
 package io.mqcontroller.server.port;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.proto.log.LogLimiter;
 import io.mqcontroller.server.port.RpcObserver.Protocol;
 import io.mqcontroller.server.port.RpcObserver.Turned;
@@ -250,12 +252,12 @@ final class PortUnification extends ByteToMessageDecoder {
         decided = true;
         observer.onTurnedAway(reason, detail);
         if (TURNED_AWAY_LOG.admits(detail)) {
-            LOG.warn(
-                    "event=connection_turned_away remote={} reason={} detail=\"{}\" skipped={}",
-                    ctx.channel().remoteAddress(),
-                    reason,
-                    detail,
-                    TURNED_AWAY_LOG.takeSkipped());
+            LOG.atWarn()
+                    .addKeyValue("remote", ctx.channel().remoteAddress())
+                    .addKeyValue("reason", reason)
+                    .addKeyValue("detail", quoted(detail))
+                    .addKeyValue("skipped", TURNED_AWAY_LOG.takeSkipped())
+                    .log("event=connection_turned_away");
         }
     }
 }

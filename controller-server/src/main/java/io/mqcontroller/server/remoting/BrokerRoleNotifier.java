@@ -1,5 +1,7 @@
 package io.mqcontroller.server.remoting;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.controller.api.RoleNotifier;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.raft.transport.ConnectionFailure;
@@ -92,7 +94,10 @@ public final class BrokerRoleNotifier implements RoleNotifier, AutoCloseable {
             try {
                 loop.execute(() -> onNotify(address, group));
             } catch (RejectedExecutionException e) {
-                LOG.debug("event=role_notification_dropped address={} cause=stopping", address);
+                LOG.atDebug()
+                        .addKeyValue("address", address)
+                        .addKeyValue("cause", "stopping")
+                        .log("event=role_notification_dropped");
             }
         }
     }
@@ -201,7 +206,7 @@ public final class BrokerRoleNotifier implements RoleNotifier, AutoCloseable {
             channel.closeFuture().addListener(closing -> targets.remove(address, this));
             if (failedBefore) {
                 failedBefore = false;
-                LOG.info("event=broker_reachable address={}", address);
+                LOG.atInfo().addKeyValue("address", address).log("event=broker_reachable");
             }
             send();
         }
@@ -221,7 +226,10 @@ public final class BrokerRoleNotifier implements RoleNotifier, AutoCloseable {
             observer.onNotification(false);
             if (!failedBefore) {
                 failedBefore = true;
-                LOG.warn("event=broker_unreachable address={} cause=\"{}\"", address, ConnectionFailure.inWords(cause));
+                LOG.atWarn()
+                        .addKeyValue("address", address)
+                        .addKeyValue("cause", quoted(ConnectionFailure.inWords(cause)))
+                        .log("event=broker_unreachable");
                 loop.schedule(this::forgetIfFailed, IDLE_CLOSE_MS, TimeUnit.MILLISECONDS);
             }
         }

@@ -202,7 +202,10 @@ final class RemotingConnection implements FrameHandler<IncomingFrame> {
                             ResponseCode.SYSTEM_ERROR,
                             ServedConnection.tooLong(answer.bodyLength(), LONGEST_BODY_BYTES));
         } catch (RuntimeException e) {
-            LOG.error("event=answer_failed request={}", pending.requestCode(), e);
+            LOG.atError()
+                    .addKeyValue("request", pending.requestCode())
+                    .setCause(e)
+                    .log("event=answer_failed");
             return Answer.of(ResponseCode.SYSTEM_ERROR, "cannot build the response: " + e);
         }
     }

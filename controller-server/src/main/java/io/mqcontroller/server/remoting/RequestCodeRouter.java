@@ -243,7 +243,11 @@ final class RequestCodeRouter {
 
     private static Answer failed(int requestCode, Throwable failure) {
         if (FAILURE_LOG.admits()) {
-            LOG.error("event=request_failed code={} skipped={}", requestCode, FAILURE_LOG.takeSkipped(), failure);
+            LOG.atError()
+                    .addKeyValue("code", requestCode)
+                    .addKeyValue("skipped", FAILURE_LOG.takeSkipped())
+                    .setCause(failure)
+                    .log("event=request_failed");
         }
         return Answer.of(ResponseCode.SYSTEM_ERROR, "the request failed: " + failure);
     }

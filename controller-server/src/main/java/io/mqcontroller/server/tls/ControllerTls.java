@@ -1,5 +1,7 @@
 package io.mqcontroller.server.tls;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.controller.config.InvalidConfigException;
 import io.mqcontroller.controller.config.TlsSettings;
 import io.mqcontroller.controller.config.TlsSource;
@@ -96,9 +98,12 @@ public final class ControllerTls implements PortTls {
     private static void sayWhatProvesNothing(TlsSettings.Clients clients) {
         if (clients.certificate() != TlsSettings.ClientCertificate.NONE
                 && clients.trusted().isEmpty()) {
-            LOG.warn("event=client_certificates_prove_nothing cause=\"tls.server.need.client.auth requests"
-                    + " client certificates, but without tls.server.trustCertPath any self-signed certificate"
-                    + " is accepted\"");
+            LOG.atWarn()
+                    .addKeyValue(
+                            "cause",
+                            quoted("tls.server.need.client.auth requests client certificates, but without"
+                                    + " tls.server.trustCertPath any self-signed certificate is accepted"))
+                    .log("event=client_certificates_prove_nothing");
         }
     }
 
@@ -123,7 +128,7 @@ public final class ControllerTls implements PortTls {
                 withOwnCertificate = null;
             }
             problem = Optional.empty();
-            LOG.info("event=tls_files_taken mode={}", settings.mode());
+            LOG.atInfo().addKeyValue("mode", settings.mode()).log("event=tls_files_taken");
             if (otherToControllers) {
                 whenChanged.run();
             }
@@ -131,7 +136,10 @@ public final class ControllerTls implements PortTls {
             String what = String.valueOf(e.getMessage()).replaceAll("\\s+", " ").strip();
             if (!problem.equals(Optional.of(what))) {
                 problem = Optional.of(what);
-                LOG.warn("event=tls_files_refused cause=\"{}\" then=\"the previous files remain in effect\"", what);
+                LOG.atWarn()
+                        .addKeyValue("cause", quoted(what))
+                        .addKeyValue("then", quoted("the previous files remain in effect"))
+                        .log("event=tls_files_refused");
             }
         }
     }

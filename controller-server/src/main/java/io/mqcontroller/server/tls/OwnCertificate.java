@@ -1,5 +1,7 @@
 package io.mqcontroller.server.tls;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.wire.tls.CertificateTemplate;
 import io.mqcontroller.wire.tls.Certificates;
 import io.mqcontroller.wire.tls.CertifiedKey;
@@ -38,17 +40,24 @@ final class OwnCertificate {
                 return CertifiedKey.read(certificate, key, Optional.empty());
             } catch (IOException damaged) {
                 // As after a kill while it was written. Nobody trusts this one more than another.
-                LOG.warn(
-                        "event=certificate_damaged cause=\"{}\" then=\"a new certificate is created\"",
-                        damaged.getMessage());
+                LOG.atWarn()
+                        .addKeyValue("cause", quoted(damaged.getMessage()))
+                        .addKeyValue("then", quoted("a new certificate is created"))
+                        .log("event=certificate_damaged");
             }
         }
         CertifiedKey made = new CertificateTemplate(subject, List.of(), DAYS, false).issue(Optional.empty());
         try {
             keep(made, certificate, key);
-            LOG.info("event=certificate_made file={} cause=\"tls.server.certPath is not set\"", certificate);
+            LOG.atInfo()
+                    .addKeyValue("file", certificate)
+                    .addKeyValue("cause", quoted("tls.server.certPath is not set"))
+                    .log("event=certificate_made");
         } catch (IOException e) {
-            LOG.warn("event=certificate_not_kept file={} cause=\"{}\"", certificate, e.toString());
+            LOG.atWarn()
+                    .addKeyValue("file", certificate)
+                    .addKeyValue("cause", quoted(e.toString()))
+                    .log("event=certificate_not_kept");
         }
         return made;
     }

@@ -58,7 +58,9 @@ class ConfigLoaderTest {
         assertTrue(loaded.live().notifyBrokerRoleChanged());
         assertEquals(1, loaded.notices().size(), "one line for all keys without meaning");
         for (String key : List.of("enableControllerInNamesrv", "scanNotActiveBrokerInterval", "listenPort")) {
-            assertTrue(loaded.notices().get(0).contains(key), loaded.notices().get(0));
+            assertTrue(
+                    loaded.notices().get(0).toString().contains(key),
+                    loaded.notices().get(0).toString());
         }
     }
 
@@ -360,7 +362,7 @@ class ConfigLoaderTest {
         assertEquals(new NodeId("n2"), loaded.config().self());
         assertEquals(1234, loaded.config().get(Settings.HTTP_PORT));
         assertEquals(1, loaded.notices().size());
-        assertTrue(loaded.notices().get(0).contains("MQCONTROLLER_SERVICE_HOST"));
+        assertTrue(loaded.notices().get(0).toString().contains("MQCONTROLLER_SERVICE_HOST"));
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.replication.RecentStates;
 import io.mqcontroller.controller.replication.ReplicatedState;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.raft.LoggedText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -240,6 +241,6 @@ class HistoryTest {
             ofHistory.setLevel(null);
             ofHistory.detachAppender(logged);
         }
-        assertTrue(logged.list.get(0).getFormattedMessage().endsWith(": rack 'B'\""), logged.list::toString);
+        assertTrue(LoggedText.of(logged.list.get(0)).endsWith(": rack 'B'\""), logged.list::toString);
     }
 }

@@ -1,23 +1,25 @@
 package io.mqcontroller.server.log;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.joran.JoranConfigurator;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.classic.spi.LoggingEvent;
-import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.joran.spi.JoranException;
+import io.mqcontroller.controller.state.BrokerId;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.slf4j.Logger;
+import org.slf4j.spi.LoggingEventBuilder;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
@@ -28,13 +30,13 @@ import tools.jackson.core.json.JsonFactory;
 class EventFieldsEncoderTest {
     @Test
     void eachValueIsAFieldOfItsOwnType() throws Exception {
-        Map<String, Object> line = logged(
-                "event=tried term={} group={} unclean={} brokers={} nobody={} cause=heartbeat",
-                7L,
-                "C/a",
-                true,
-                List.of(2, 3),
-                null);
+        Map<String, Object> line = logged(event -> event.addKeyValue("term", 7L)
+                .addKeyValue("group", "C/a")
+                .addKeyValue("unclean", true)
+                .addKeyValue("brokers", List.of(2, 3))
+                .addKeyValue("nobody", (Object) null)
+                .addKeyValue("cause", "heartbeat")
+                .log("event=tried"));
 
         assertEquals("tried", line.get("event"));
         assertEquals(7L, line.get("term"));
@@ -46,32 +48,34 @@ class EventFieldsEncoderTest {
     }
 
     @Test
-    void aFinishedMessageHasTypesToo() throws Exception {
-        Map<String, Object> line = logged("event=tried term=7 unclean=true leader=n0 cause=\"7\" address=10.0.0.1");
+    void quotesDoNotChangeAType() throws Exception {
+        Map<String, Object> line = logged(event -> event.addKeyValue("names", quoted(List.of("a")))
+                .addKeyValue("cause", quoted("7"))
+                .addKeyValue("master", new BrokerId(2))
+                .log("event=tried"));
 
-        assertEquals(7L, line.get("term"));
-        assertEquals(true, line.get("unclean"));
-        assertEquals("n0", line.get("leader"));
+        assertEquals(List.of("a"), line.get("names"));
         assertEquals("7", line.get("cause"));
-        assertEquals("10.0.0.1", line.get("address"));
+        assertEquals("2", line.get("master"));
     }
 
     @Test
     void textStaysWhole() throws Exception {
         String odd = "a=\"1\" b={} \\ \n\t\u0000\u001b ä 中 \ud83d\ude00";
 
-        Map<String, Object> line =
-                logged("event=tried what=\"{}\" then=\"{} of {}, at last\" peer={}:{}", odd, 1, odd, "h", 1);
+        Map<String, Object> line = logged(event ->
+                event.addKeyValue("what", quoted(odd)).addKeyValue("then", odd).log("event=tried"));
 
         assertEquals(odd, line.get("what"));
-        assertEquals("1 of " + odd + ", at last", line.get("then"));
-        assertEquals("h:1", line.get("peer"));
+        assertEquals(odd, line.get("then"));
         assertFalse(line.containsKey("a"));
     }
 
     @Test
     void fieldsOfTheLineItselfStay() throws Exception {
-        Map<String, Object> line = logged("event=tried level={}", "DEBUG", new IllegalStateException("no"));
+        Map<String, Object> line = logged(event -> event.addKeyValue("level", "DEBUG")
+                .setCause(new IllegalStateException("no"))
+                .log("event=tried"));
 
         assertEquals("WARN", line.get("level"));
         assertEquals("DEBUG", line.get("level_"));
@@ -82,26 +86,29 @@ class EventFieldsEncoderTest {
 
     @Test
     void aMessageOfALibraryHasNoFields() throws Exception {
-        Map<String, Object> line = logged("Could not do a=b: {}", "c");
+        Map<String, Object> line = logged(event -> event.log("Could not do a=b: {}", "c"));
 
         assertEquals("Could not do a=b: c", line.get("formattedMessage"));
         assertFalse(line.containsKey("event"));
     }
 
-    private static Map<String, Object> logged(String template, Object... arguments) throws JoranException, IOException {
-        LoggerContext context = new LoggerContext();
-        byte[] written;
-        try {
-            JoranConfigurator configurator = new JoranConfigurator();
-            configurator.setContext(context);
-            configurator.doConfigure(EventFieldsEncoderTest.class.getResource("/logback-json.xml"));
-            OutputStreamAppender<ILoggingEvent> output = (OutputStreamAppender<ILoggingEvent>)
-                    context.getLogger(Logger.ROOT_LOGGER_NAME).getAppender("stdout");
-            written = output.getEncoder()
-                    .encode(new LoggingEvent("", context.getLogger("tests"), Level.WARN, template, null, arguments));
-        } finally {
-            context.stop();
+    /** A value in a message would become part of the event's name. */
+    @Test
+    void everyEventHasItsValuesInKeyValuePairs() throws IOException {
+        Pattern valueInMessage = Pattern.compile("\"event=[^\"]*[ {].*");
+        for (String sources : List.of("src/main/java", "../raft/src/main/java")) {
+            try (Stream<Path> files = Files.walk(Path.of(sources))) {
+                for (Path file :
+                        files.filter(path -> path.toString().endsWith(".java")).toList()) {
+                    Matcher found = valueInMessage.matcher(Files.readString(file));
+                    assertFalse(found.find(), () -> file + " must use addKeyValue for " + found.group());
+                }
+            }
         }
+    }
+
+    private static Map<String, Object> logged(Consumer<LoggingEventBuilder> warning) throws JoranException {
+        String written = DaemonLog.written("/logback-json.xml", warning);
         JsonFactory strict = JsonFactory.builder()
                 .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                 .build();

@@ -1,4 +1,4 @@
-/** Keeps repeated events from flooding a log. Imports the JDK alone. */
+/** Marks free text in log events, and keeps repeated events from flooding a log. Imports the JDK alone. */
 @NullMarked
 package io.mqcontroller.proto.log;
 

@@ -1,5 +1,7 @@
 package io.mqcontroller.raft.log;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.raft.core.RecoveredState;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -65,11 +67,14 @@ public final class SelfRepairingLogStore extends ForwardingLogStore implements N
                     damaged);
         }
         Path aside = replacement.begin(damaged.getMessage());
-        LOG.error(
-                "event=store_damaged kept_at={} what=\"{}\" now=\"the store is being restored from the"
-                        + " leader; this member does not vote until then\"",
-                aside,
-                damaged.getMessage());
+        LOG.atError()
+                .addKeyValue("kept_at", aside)
+                .addKeyValue("what", quoted(damaged.getMessage()))
+                .addKeyValue(
+                        "now",
+                        quoted("the store is being restored from the leader; this member does not vote until"
+                                + " then"))
+                .log("event=store_damaged");
         return replacement.finish();
     }
 

@@ -1,5 +1,7 @@
 package io.mqcontroller.raft.node;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.raft.core.HardState;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.core.RaftSettings;
@@ -96,17 +98,19 @@ final class Bootstrap {
             transport.greet();
             if (System.nanoTime() - nextLineNanos >= 0) {
                 nextLineNanos = System.nanoTime() + LINE_PAUSE_NANOS;
-                LOG.info(
-                        "event=waiting_for_first_contact with={} needed={} welcomed_by={} cause=\"the store is new: this member"
-                                + " votes when enough of the others have seen it\"",
-                        others,
-                        others.size() / 2 + 1,
-                        welcomes);
+                LOG.atInfo()
+                        .addKeyValue("with", others)
+                        .addKeyValue("needed", others.size() / 2 + 1)
+                        .addKeyValue("welcomed_by", welcomes)
+                        .addKeyValue(
+                                "cause",
+                                quoted("the store is new: this member votes when enough of the others have seen it"))
+                        .log("event=waiting_for_first_contact");
             }
             LockSupport.parkNanos(this, GREETING_PAUSE_NANOS);
         }
         if (done && !others.isEmpty()) {
-            LOG.info("event=first_contact_made welcomed_by={}", welcomes);
+            LOG.atInfo().addKeyValue("welcomed_by", welcomes).log("event=first_contact_made");
         }
     }
 }

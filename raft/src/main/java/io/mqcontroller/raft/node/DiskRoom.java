@@ -1,5 +1,7 @@
 package io.mqcontroller.raft.node;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.raft.core.Event;
 import io.mqcontroller.raft.log.DiskFullException;
 import io.mqcontroller.raft.log.DiskReserve;
@@ -43,7 +45,7 @@ final class DiskRoom {
             becomeFull("little disk space is left");
         } else if (full && reserve.hasRoom()) {
             full = false;
-            LOG.info("event=disk_has_room usable_bytes={}", reserve.usableBytes());
+            LOG.atInfo().addKeyValue("usable_bytes", reserve.usableBytes()).log("event=disk_has_room");
             mailbox.offer(new Input.Happened(new Event.DiskHasRoom()));
         }
     }
@@ -59,11 +61,11 @@ final class DiskRoom {
     private void becomeFull(String why) {
         if (!full) {
             full = true;
-            LOG.error(
-                    "event=disk_full usable_bytes={} why=\"{}\" now=\"new changes are rejected until disk"
-                            + " space is freed\"",
-                    reserve.usableBytes(),
-                    why);
+            LOG.atError()
+                    .addKeyValue("usable_bytes", reserve.usableBytes())
+                    .addKeyValue("why", quoted(why))
+                    .addKeyValue("now", quoted("new changes are rejected until disk space is freed"))
+                    .log("event=disk_full");
             mailbox.offer(new Input.Happened(new Event.DiskFull()));
         }
     }

@@ -1,5 +1,7 @@
 package io.mqcontroller.raft.node;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,9 +27,16 @@ final class Fault {
         boolean stopping = mailbox.isClosed();
         mailbox.close();
         if (stopping) {
-            LOG.debug("event=raft_failed_while_stopping what=\"{}\" cause=\"{}\"", what, cause.toString());
+            LOG.atDebug()
+                    .addKeyValue("what", quoted(what))
+                    .addKeyValue("cause", quoted(cause.toString()))
+                    .log("event=raft_failed_while_stopping");
         } else if (met.compareAndSet(false, true)) {
-            LOG.error("event=raft_fatal what=\"{}\" cause=\"{}\"", what, cause.toString(), cause);
+            LOG.atError()
+                    .addKeyValue("what", quoted(what))
+                    .addKeyValue("cause", quoted(cause.toString()))
+                    .setCause(cause)
+                    .log("event=raft_fatal");
             handler.onFatal(what, cause);
         }
     }

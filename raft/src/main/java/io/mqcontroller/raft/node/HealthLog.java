@@ -1,5 +1,7 @@
 package io.mqcontroller.raft.node;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.raft.core.RaftStatus;
 import io.mqcontroller.raft.core.StoreHealth;
 import org.slf4j.Logger;
@@ -19,17 +21,24 @@ final class HealthLog {
         StoreHealth now = status.health();
         if (now.recovering() && (!said.recovering() || nowMs >= sayAgainMs)) {
             sayAgainMs = nowMs + AGAIN_AFTER_MS;
-            LOG.warn(
-                    "event=store_recovering leader={} applied={} commit={} what=\"the store was corrupt;"
-                            + " this member does not vote until a leader has restored it\"",
-                    status.leader().map(Object::toString).orElse("none"),
-                    status.appliedIndex(),
-                    status.commitIndex());
+            LOG.atWarn()
+                    .addKeyValue("leader", status.leader().map(Object::toString).orElse("none"))
+                    .addKeyValue("applied", status.appliedIndex())
+                    .addKeyValue("commit", status.commitIndex())
+                    .addKeyValue(
+                            "what",
+                            quoted("the store was corrupt; this member does not vote until a leader has restored it"))
+                    .log("event=store_recovering");
         } else if (said.recovering() && !now.recovering()) {
-            LOG.info("event=store_recovered applied={} what=\"this member votes again\"", status.appliedIndex());
+            LOG.atInfo()
+                    .addKeyValue("applied", status.appliedIndex())
+                    .addKeyValue("what", quoted("this member votes again"))
+                    .log("event=store_recovered");
         }
         if (now.impaired() && !said.impaired()) {
-            LOG.warn("event=disk_impaired what=\"the disk is slow or full; another member should lead\"");
+            LOG.atWarn()
+                    .addKeyValue("what", quoted("the disk is slow or full; another member should lead"))
+                    .log("event=disk_impaired");
         } else if (said.impaired() && !now.impaired()) {
             LOG.info("event=disk_sound");
         }

@@ -1,5 +1,7 @@
 package io.mqcontroller.raft.node;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.raft.core.Configuration;
 import io.mqcontroller.raft.core.ConfiguredMember;
 import io.mqcontroller.raft.core.Effect;
@@ -62,7 +64,10 @@ final class Membership {
 
     void onConfigurationChanged(Effect.ConfigurationChanged effect) {
         Configuration now = effect.configuration();
-        LOG.info("event=configuration_changed index={} configuration=\"{}\"", effect.index(), now);
+        LOG.atInfo()
+                .addKeyValue("index", effect.index())
+                .addKeyValue("configuration", quoted(now))
+                .log("event=configuration_changed");
         inForce = now;
         parted = false;
         partAtMs = OptionalLong.empty();
@@ -82,12 +87,14 @@ final class Membership {
     }
 
     void onChanged(Effect.MembershipChanged effect) {
-        LOG.info("event=membership_changed configuration=\"{}\"", effect.configuration());
+        LOG.atInfo()
+                .addKeyValue("configuration", quoted(effect.configuration()))
+                .log("event=membership_changed");
         complete(effect.changeId(), new MembershipResult.Done(effect.configuration()));
     }
 
     void onRejected(Effect.MembershipChangeRejected effect) {
-        LOG.info("event=membership_change_rejected reason={}", effect.rejection());
+        LOG.atInfo().addKeyValue("reason", effect.rejection()).log("event=membership_change_rejected");
         complete(effect.changeId(), new MembershipResult.NotDone(effect.rejection(), effect.leader()));
     }
 
@@ -127,20 +134,23 @@ final class Membership {
             return;
         }
         if (why == Refusal.REMOVED) {
-            LOG.warn(
-                    "event=removed_from_cluster self={} told_by={} cause=\"this member was removed: it no"
-                            + " longer participates, and you can stop its process\"",
-                    self,
-                    peer);
+            LOG.atWarn()
+                    .addKeyValue("self", self)
+                    .addKeyValue("told_by", peer)
+                    .addKeyValue(
+                            "cause",
+                            quoted("this member was removed: it no longer participates, and you can stop its process"))
+                    .log("event=removed_from_cluster");
         } else {
-            LOG.error(
-                    "event=store_lost self={} told_by={} cause=\"{} has lost the store that it joined with,"
-                            + " and cannot vote with an empty one. Remove {} from the cluster, and add this machine again"
-                            + " under a new id\"",
-                    self,
-                    peer,
-                    self,
-                    self);
+            LOG.atError()
+                    .addKeyValue("self", self)
+                    .addKeyValue("told_by", peer)
+                    .addKeyValue(
+                            "cause",
+                            quoted(self + " has lost the store that it joined with, and cannot vote with an empty one."
+                                    + " Remove " + self
+                                    + " from the cluster, and add this machine again under a new id"))
+                    .log("event=store_lost");
         }
     }
 

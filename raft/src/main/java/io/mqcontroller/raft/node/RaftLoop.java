@@ -1,5 +1,7 @@
 package io.mqcontroller.raft.node;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.raft.core.Effect;
 import io.mqcontroller.raft.core.Entry;
 import io.mqcontroller.raft.core.EntryKind;
@@ -50,7 +52,7 @@ final class RaftLoop implements Runnable, Effect.Executor {
     private final long startNanos = System.nanoTime();
     private long nextTickMs;
     private long lastSequence;
-    private final RoleLog roleLog = new RoleLog();
+    private final RoleLog roleLog = new RoleLog(LOG);
     private boolean leadershipLost;
     private volatile RaftStatus status;
 
@@ -253,7 +255,10 @@ final class RaftLoop implements Runnable, Effect.Executor {
             if (failed == null) {
                 snapshots.write(effect, captured);
             } else {
-                LOG.warn("event=snapshot_not_captured last={} cause=\"{}\"", effect.position(), failed.toString());
+                LOG.atWarn()
+                        .addKeyValue("last", effect.position())
+                        .addKeyValue("cause", quoted(failed.toString()))
+                        .log("event=snapshot_not_captured");
                 snapshots.report(new Event.SnapshotFailed(effect.position()));
             }
         });
@@ -276,10 +281,10 @@ final class RaftLoop implements Runnable, Effect.Executor {
 
     @Override
     public void restoreStateMachine(Effect.RestoreStateMachine effect) {
-        LOG.info(
-                "event=state_restored last={} bytes={}",
-                effect.snapshot().last(),
-                effect.snapshot().sizeBytes());
+        LOG.atInfo()
+                .addKeyValue("last", effect.snapshot().last())
+                .addKeyValue("bytes", effect.snapshot().sizeBytes())
+                .log("event=state_restored");
         try {
             InputStream content = store.openSnapshot(effect.snapshot());
             machine.restore(effect.snapshot().last(), content).whenComplete((done, failed) -> {
@@ -298,13 +303,13 @@ final class RaftLoop implements Runnable, Effect.Executor {
         try {
             content.close();
         } catch (IOException failed) {
-            LOG.warn("event=snapshot_not_closed cause=\"{}\"", failed.toString());
+            LOG.atWarn().addKeyValue("cause", quoted(failed.toString())).log("event=snapshot_not_closed");
         }
     }
 
     @Override
     public void roleChanged(Effect.RoleChanged effect) {
-        roleLog.lineFor(effect).ifPresent(LOG::info);
+        roleLog.onChange(effect);
         if (effect.role() != RoleName.LEADER) {
             leadershipLost = true;
             machine.onFollowing(effect.term(), effect.leader());

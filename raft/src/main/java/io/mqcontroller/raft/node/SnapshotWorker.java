@@ -1,5 +1,7 @@
 package io.mqcontroller.raft.node;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.raft.core.Bytes;
 import io.mqcontroller.raft.core.Effect;
 import io.mqcontroller.raft.core.Event;
@@ -51,7 +53,10 @@ final class SnapshotWorker {
                 captured.writeTo(sink.content());
                 reportTaken(effect, sink.commit(), System.nanoTime() - begin);
             } catch (DiskFullException noRoom) {
-                LOG.warn("event=snapshot_not_taken last={} cause=\"{}\"", effect.position(), noRoom.getMessage());
+                LOG.atWarn()
+                        .addKeyValue("last", effect.position())
+                        .addKeyValue("cause", quoted(noRoom.getMessage()))
+                        .log("event=snapshot_not_taken");
                 report(notNow);
             }
         });
@@ -63,11 +68,11 @@ final class SnapshotWorker {
             report(new Event.SnapshotFailed(effect.position()));
             return;
         }
-        LOG.info(
-                "event=snapshot_taken last={} bytes={} duration_ms={}",
-                inForce.last(),
-                inForce.sizeBytes(),
-                TimeUnit.NANOSECONDS.toMillis(nanos));
+        LOG.atInfo()
+                .addKeyValue("last", inForce.last())
+                .addKeyValue("bytes", inForce.sizeBytes())
+                .addKeyValue("duration_ms", TimeUnit.NANOSECONDS.toMillis(nanos))
+                .log("event=snapshot_taken");
         listener.onSnapshotTaken(inForce, nanos);
         report(new Event.SnapshotTaken(inForce));
     }
@@ -107,9 +112,11 @@ final class SnapshotWorker {
             });
         } catch (RejectedExecutionException notTaken) {
             if (thread.isShutdown()) {
-                LOG.debug("event=snapshot_work_dropped reason=stopping");
+                LOG.atDebug().addKeyValue("reason", "stopping").log("event=snapshot_work_dropped");
             } else {
-                LOG.warn("event=snapshot_work_dropped reason=\"{} tasks wait already\"", MAX_WAITING);
+                LOG.atWarn()
+                        .addKeyValue("reason", quoted(MAX_WAITING + " tasks wait already"))
+                        .log("event=snapshot_work_dropped");
             }
             report(ifNotTaken);
         }

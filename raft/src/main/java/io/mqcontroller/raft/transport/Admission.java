@@ -71,7 +71,7 @@ final class Admission {
         try {
             blocking.execute(() -> then.accept(refusalOfStore(hello, check)));
         } catch (RejectedExecutionException closing) {
-            LOG.debug("event=hello_not_decided reason=stopping");
+            LOG.atDebug().addKeyValue("reason", "stopping").log("event=hello_not_decided");
         }
     }
 

@@ -1,5 +1,7 @@
 package io.mqcontroller.raft.transport;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.proto.frame.FrameDecoder;
 import io.mqcontroller.proto.frame.FrameWriter;
 import io.mqcontroller.proto.raft.HelloRefusal;
@@ -172,7 +174,7 @@ final class PeerLink {
         try {
             loop.execute(task);
         } catch (RejectedExecutionException loopEnded) {
-            LOG.debug("event=peer_loop_ended peer={}", peer);
+            LOG.atDebug().addKeyValue("peer", peer).log("event=peer_loop_ended");
         }
     }
 
@@ -282,7 +284,10 @@ final class PeerLink {
         answeredByFile = isByFile();
         pauseMs = FIRST_PAUSE_MS;
         loggedFailure = Optional.empty();
-        LOG.info("event=peer_connected peer={} address={}:{}", peer, address.getHostString(), address.getPort());
+        LOG.atInfo()
+                .addKeyValue("peer", peer)
+                .addKeyValue("address", address.getHostString() + ":" + address.getPort())
+                .log("event=peer_connected");
         observer.onWelcome(peer, remembers);
         drain();
     }
@@ -328,12 +333,11 @@ final class PeerLink {
         // One line per kind of failure, not one per attempt.
         if (!loggedFailure.equals(Optional.of(reason))) {
             loggedFailure = Optional.of(reason);
-            LOG.warn(
-                    "event=peer_unreachable peer={} address={}:{} cause=\"{}\"",
-                    peer,
-                    address.getHostString(),
-                    address.getPort(),
-                    reason);
+            LOG.atWarn()
+                    .addKeyValue("peer", peer)
+                    .addKeyValue("address", address.getHostString() + ":" + address.getPort())
+                    .addKeyValue("cause", quoted(reason))
+                    .log("event=peer_unreachable");
         }
     }
 

@@ -1,5 +1,7 @@
 package io.mqcontroller.raft.transport;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.proto.config.Addresses;
 import io.mqcontroller.raft.core.NodeId;
 import java.net.InetSocketAddress;
@@ -80,7 +82,10 @@ final class PeerLinks implements AutoCloseable {
                 .filter(peer -> !members.containsKey(peer))
                 .toList()
                 .forEach(peer -> {
-                    LOG.info("event=peer_link_closed peer={} cause=\"the configuration here does not name it\"", peer);
+                    LOG.atInfo()
+                            .addKeyValue("peer", peer)
+                            .addKeyValue("cause", quoted("the configuration here does not name it"))
+                            .log("event=peer_link_closed");
                     closeIf(named.remove(peer));
                 });
     }
@@ -96,7 +101,10 @@ final class PeerLinks implements AutoCloseable {
         }
         Optional<InetSocketAddress> address = PeerAddress.parse(text);
         if (address.isEmpty()) {
-            LOG.warn("event=peer_address_unusable peer={} address=\"{}\"", peer, RefusalLog.said(text));
+            LOG.atWarn()
+                    .addKeyValue("peer", peer)
+                    .addKeyValue("address", quoted(RefusalLog.said(text)))
+                    .log("event=peer_address_unusable");
         }
         return address;
     }

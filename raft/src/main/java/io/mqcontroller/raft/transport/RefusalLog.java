@@ -1,5 +1,7 @@
 package io.mqcontroller.raft.transport;
 
+import static io.mqcontroller.proto.log.Quoted.quoted;
+
 import io.mqcontroller.proto.log.LogLimiter;
 import io.netty.channel.Channel;
 import org.slf4j.Logger;
@@ -25,7 +27,10 @@ final class RefusalLog {
 
     void log(Channel channel, String reason) {
         if (limiter.admits(reason)) {
-            LOG.warn("event=peer_refused remote={} reason=\"{}\"", channel.remoteAddress(), reason);
+            LOG.atWarn()
+                    .addKeyValue("remote", channel.remoteAddress())
+                    .addKeyValue("reason", quoted(reason))
+                    .log("event=peer_refused");
         }
     }
 }

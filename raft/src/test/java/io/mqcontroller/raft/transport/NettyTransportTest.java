@@ -13,6 +13,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.mqcontroller.proto.frame.FrameDecoder;
 import io.mqcontroller.proto.raft.HelloReply;
 import io.mqcontroller.proto.raft.PeerFrame;
+import io.mqcontroller.raft.LoggedText;
 import io.mqcontroller.raft.codec.MessageCodec;
 import io.mqcontroller.raft.core.Bytes;
 import io.mqcontroller.raft.core.Entry;
@@ -567,7 +568,7 @@ class NettyTransportTest {
 
     private long logged(String... parts) {
         return List.copyOf(lines.list).stream()
-                .filter(line -> Stream.of(parts).allMatch(line.getFormattedMessage()::contains))
+                .filter(line -> Stream.of(parts).allMatch(LoggedText.of(line)::contains))
                 .count();
     }
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Runs the checkout's {@code mqctl} on a thread of this JVM. */
 @NullMarked
-final class MqctlThread {
+public final class MqctlThread {
     private static final String ENTRY_POINT = "io.mqcontroller.mqctl.EmbeddedMqctl";
 
     /** An interrupt does not end a socket read; the request's own timeout does. */
@@ -38,7 +38,7 @@ final class MqctlThread {
     }
 
     /** False if the jars were built from an earlier release. */
-    static boolean isSupported() {
+    public static boolean isSupported() {
         return LOADER.getResource(ENTRY_POINT.replace('.', '/') + ".class") != null;
     }
 

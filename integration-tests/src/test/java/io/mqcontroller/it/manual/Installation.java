@@ -148,19 +148,19 @@ public final class Installation {
         describe.until(described);
     }
 
-    void sendAndConsume() {
+    public void sendAndConsume() {
         Procedure steps = manual.open("install.md#send-and-consume-a-message");
         steps.next("updateTopic").until("success");
         steps.next("sendMessage").until("SEND_OK");
         steps.next("consumeMessage").until("BODY: hello");
     }
 
-    void assertMqadminPrintsNoWarning() {
+    public void assertMqadminPrintsNoWarning() {
         String output = site.await(WORKSTATION, "mqadmin topicList", "^greetings");
         assertFalse(output.contains("WARNING"), output);
     }
 
-    void createUser(Application application) {
+    public void createUser(Application application) {
         Procedure steps = manual.open("install.md#create-an-applications-user").with("SECRET", Application.SECRET);
         steps.next("createUser").shows(THREE_SUCCESSES);
         steps.next("createAcl").shows(THREE_SUCCESSES);

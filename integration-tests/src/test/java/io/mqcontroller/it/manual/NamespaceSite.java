@@ -86,7 +86,7 @@ public final class NamespaceSite implements Site, AutoCloseable {
     }
 
     /** For machines that have not booted yet. The units of 0.4.0 do not start with a disk at their state directory. */
-    void omitBrokerDisks() {
+    public void omitBrokerDisks() {
         write("no-broker-disk", "");
     }
 
@@ -105,7 +105,7 @@ public final class NamespaceSite implements Site, AutoCloseable {
     }
 
     /** Kills all processes of a machine. Its next use boots it again. */
-    void powerOff(String machine) {
+    public void powerOff(String machine) {
         Objects.requireNonNull(machines.remove(machine)).endInput(60);
     }
 
@@ -130,11 +130,11 @@ public final class NamespaceSite implements Site, AutoCloseable {
     }
 
     /** Where a process gets the network of a machine. */
-    Host host(String machine) {
+    public Host host(String machine) {
         return network.host(machine);
     }
 
-    Path home(String machine) {
+    public Path home(String machine) {
         return directory.resolve(machine).resolve("home");
     }
 

@@ -17,9 +17,9 @@ import org.jspecify.annotations.NullMarked;
 
 /** Follows the playbook's procedures in docs/install.md and docs/operations.md, with the sample inventory. */
 @NullMarked
-final class Playbook {
+public final class Playbook {
 
-    static final String STATE = ".mqcontroller/inventory";
+    public static final String STATE = ".mqcontroller/inventory";
 
     private static final String VARIABLES = "group_vars/all.yml";
 
@@ -30,18 +30,18 @@ final class Playbook {
     private final Map<String, String> controllerKeys = new TreeMap<>(ControllerCluster.LONG_TIMEOUTS);
     private String command = "";
 
-    Playbook(Manual manual) {
+    public Playbook(Manual manual) {
         this.manual = manual;
         site = manual.site();
     }
 
     /** Installs the archive of a built checkout on three empty machines, with its own playbook. */
-    void install(Path checkout) {
+    public void install(Path checkout) {
         install(checkout, "inventory.yml");
     }
 
     /** @param sample the name of one of its inventories */
-    void install(Path checkout, String sample) {
+    public void install(Path checkout, String sample) {
         CONTROLLERS.forEach(machine -> site.run(machine, "true"));
         Procedure steps = manual.open("install.md#install-with-ansible");
         // The machines have no network. Their root has the packages, and the build provides RocketMQ's jars.
@@ -71,7 +71,7 @@ final class Playbook {
         site.run(WORKSTATION, path + "; ln -sf \"$(which mqctl)\" \"$(which mqadmin)\" /usr/local/bin/");
     }
 
-    void upgrade() {
+    public void upgrade() {
         manual.open("operations.md#upgrade-with-the-playbook")
                 .with("ARCHIVE", "'" + Checkout.root() + "'/archive/target/mqcontroller-*.tar.gz")
                 .next("tar")
@@ -80,7 +80,7 @@ final class Playbook {
         run();
     }
 
-    void replaceThirdMachine(String spare) {
+    public void replaceThirdMachine(String spare) {
         manual.open("operations.md#replace-a-lost-machine");
         site.run(
                 WORKSTATION,
@@ -90,7 +90,7 @@ final class Playbook {
     }
 
     /** Removes bob, and changes the password that he knows. It takes effect with the next run. */
-    void removeOperator() {
+    public void removeOperator() {
         set("mqcontroller_operators", "[admin]");
         String password = site.run(WORKSTATION, "cut -s -d'\"' -f2 " + STATE + "/secured/operator-bob/tools.yml");
         manual.open("operations.md#remove-an-operator-with-the-playbook")
@@ -102,7 +102,7 @@ final class Playbook {
     }
 
     /** Restores the stopped controllers from saved.snapshot. Afterwards only the machines have the token, as after a restore by hand. */
-    void restore() {
+    public void restore() {
         controllerKeys.put("controllerClusterToken", "restored");
         writeVariables();
         manual.open("operations.md#restore-with-the-playbook")
@@ -112,7 +112,7 @@ final class Playbook {
         controllerKeys.remove("controllerClusterToken");
     }
 
-    void assertRunChangesNothing() {
+    public void assertRunChangesNothing() {
         String output = run();
         assertFalse(Pattern.compile("changed=[1-9]").matcher(output).find(), output);
     }
@@ -122,31 +122,31 @@ final class Playbook {
         set("mqcontroller_archive", archive.strip());
     }
 
-    void set(String variable, String value) {
+    public void set(String variable, String value) {
         variables.put(variable, value);
     }
 
-    void setBrokerKey(String key, String value) {
+    public void setBrokerKey(String key, String value) {
         brokerKeys.put(key, value);
     }
 
-    void setControllerKey(String key, String value) {
+    public void setControllerKey(String key, String value) {
         controllerKeys.put(key, value);
     }
 
     /** Returns the output. The workstation yields to the servers, with which it shares the processors. */
-    String run(String... options) {
+    public String run(String... options) {
         writeVariables();
         return site.run(WORKSTATION, "nice " + command + " " + String.join(" ", options), "PLAY RECAP");
     }
 
-    void fails(String options, String expected) {
+    public void fails(String options, String expected) {
         writeVariables();
         site.run(WORKSTATION, "! nice " + command + " " + options, expected);
     }
 
     /** Presses Ctrl-C as soon as a shell command succeeds. The run's output is in run.log. */
-    void interruptWhen(String condition) {
+    public void interruptWhen(String condition) {
         writeVariables();
         site.run(WORKSTATION, """
                 set -m; : > run.log; PYTHONUNBUFFERED=1 nice env --default-signal=INT %s > run.log 2>&1 &

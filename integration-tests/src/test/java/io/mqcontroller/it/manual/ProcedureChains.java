@@ -4,19 +4,19 @@ import io.mqcontroller.it.process.Checkout;
 import java.util.List;
 
 /** Chains all procedures on two clusters, because an installation costs more than most of them. */
-final class ProcedureChains {
+public final class ProcedureChains {
     private final Manual manual;
     private final Application application;
     private final Installation installation;
 
-    ProcedureChains(Manual manual, Application application) {
+    public ProcedureChains(Manual manual, Application application) {
         this.manual = manual;
         this.application = application;
         installation = new Installation(manual);
     }
 
     /** Starts from the previous release, which {@code .ci/nightly} builds. */
-    void upgradeAndMaintain() {
+    public void upgradeAndMaintain() {
         RollingUpgrade upgrade = new RollingUpgrade(manual);
         Maintenance maintenance = new Maintenance(manual);
         installation.install(Checkout.root().resolve("target/previous-release"), application);
@@ -35,7 +35,7 @@ final class ProcedureChains {
         application.assertStoredBefore("back up a group");
     }
 
-    void rollBackAndMigrate() {
+    public void rollBackAndMigrate() {
         Migration migration = new Migration(manual);
         installation.install(Checkout.root(), application);
         application.during("rehearse a failover", installation::rehearseFailover);

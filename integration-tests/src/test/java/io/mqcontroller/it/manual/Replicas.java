@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Looks up and edits what a procedure leaves to the operator: the roles, ids and files of the group's replicas. */
-final class Replicas {
+public final class Replicas {
     static final String CONF = "/etc/mqcontroller/broker.conf";
     static final String THREE_IN_SYNC = "(?s)is ok.*SyncStateSet \\[\\d+,\\d+,\\d+]";
 
@@ -16,11 +16,11 @@ final class Replicas {
 
     private final Site site;
 
-    Replicas(Site site) {
+    public Replicas(Site site) {
         this.site = site;
     }
 
-    String master() {
+    public String master() {
         return site.await(WORKSTATION, DESCRIBE + " -o plain | grep -P '\\tmaster' | grep -oP '[\\d.]+(?=:10911)'", "");
     }
 
@@ -37,7 +37,7 @@ final class Replicas {
         return site.await(machine, "cut -d'#' -f3 /var/lib/rocketmq/store/brokerIdentity", "\\d");
     }
 
-    void awaitInSync() {
+    public void awaitInSync() {
         site.run(WORKSTATION, "mqctl group check " + GROUP + " --wait");
         site.await(WORKSTATION, DESCRIBE, THREE_IN_SYNC);
     }

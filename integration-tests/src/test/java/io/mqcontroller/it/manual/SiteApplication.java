@@ -85,7 +85,7 @@ public final class SiteApplication implements Application, AutoCloseable {
                         Collectors.counting()));
     }
 
-    void assertNoSendFailedIn(String procedure) {
+    public void assertNoSendFailedIn(String procedure) {
         assertEquals(
                 List.of(),
                 Send.failed(application().sends()).stream()

@@ -1,2 +1,2 @@
-/** The scenarios: real controllers, brokers and clients under faults. Each test leaves its cluster to be healed by the next. */
+/** The scenarios: real controllers, brokers and clients under faults. Each package below this one is a nightly shard. */
 package io.mqcontroller.it.scenario;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.fixtures.ClusterScenario;
+import io.mqcontroller.it.fixtures.WireClient;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.process.ManagedProcess;
 import io.mqcontroller.it.process.Ports;
-import io.mqcontroller.it.scenario.fixtures.ClusterScenario;
-import io.mqcontroller.it.scenario.fixtures.WireClient;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.fixtures.AgentFailover;
+import io.mqcontroller.it.fixtures.ApplicationClient;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.remoting.RemotingClient;
 import io.mqcontroller.it.remoting.RemotingFrame;
-import io.mqcontroller.it.scenario.fixtures.AgentFailover;
-import io.mqcontroller.it.scenario.fixtures.ApplicationClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashMap;

@@ -3,9 +3,9 @@ package io.mqcontroller.it.scenario.clients;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.fixtures.ApplicationClient;
 import io.mqcontroller.it.remoting.RemotingClient;
 import io.mqcontroller.it.remoting.RemotingFrame;
-import io.mqcontroller.it.scenario.fixtures.ApplicationClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.client.ClientProcess;
+import io.mqcontroller.it.fixtures.TemporaryRejections;
+import io.mqcontroller.it.fixtures.UpgradeScenario;
 import io.mqcontroller.it.history.Stored;
-import io.mqcontroller.it.lifecycle.TemporaryRejections;
 import io.mqcontroller.it.load.Traffic;
 import io.mqcontroller.it.operator.AdminTool;
 import io.mqcontroller.it.process.Folders;
-import io.mqcontroller.it.scenario.fixtures.UpgradeScenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,7 +10,7 @@ import io.mqcontroller.it.delivery.EventTable;
 import io.mqcontroller.it.delivery.EventWindow;
 import io.mqcontroller.it.delivery.MessageKind;
 import io.mqcontroller.it.fault.Report;
-import io.mqcontroller.it.scenario.fixtures.NetworkScenario;
+import io.mqcontroller.it.fixtures.NetworkScenario;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.ControllerNode;
+import io.mqcontroller.it.fixtures.AgentFailover;
+import io.mqcontroller.it.fixtures.ClusterScenario;
 import io.mqcontroller.it.operator.AdminTool;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.remoting.Answer;
 import io.mqcontroller.it.remoting.RemotingClient;
-import io.mqcontroller.it.scenario.fixtures.AgentFailover;
-import io.mqcontroller.it.scenario.fixtures.ClusterScenario;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package io.mqcontroller.it.scenario.failover;
 
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.fault.Fault;
-import io.mqcontroller.it.scenario.fixtures.AgentFailover;
-import io.mqcontroller.it.scenario.fixtures.ClusterScenario;
-import io.mqcontroller.it.scenario.fixtures.SwitchOver;
+import io.mqcontroller.it.fixtures.AgentFailover;
+import io.mqcontroller.it.fixtures.ClusterScenario;
+import io.mqcontroller.it.fixtures.SwitchOver;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

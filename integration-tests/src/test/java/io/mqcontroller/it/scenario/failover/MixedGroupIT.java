@@ -7,9 +7,9 @@ import io.mqcontroller.it.broker.BrokerKind;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fault.Fault;
+import io.mqcontroller.it.fixtures.BrokerFailover;
 import io.mqcontroller.it.load.Workload;
 import io.mqcontroller.it.process.Checkout;
-import io.mqcontroller.it.scenario.fixtures.BrokerFailover;
 import org.junit.jupiter.api.Test;
 
 /** Brokers with and without the agent in one group, and a group that moves from the one kind to the other and back. */

@@ -2,8 +2,8 @@ package io.mqcontroller.it.scenario.failover;
 
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.fault.Fault;
-import io.mqcontroller.it.scenario.fixtures.AgentFailover;
-import io.mqcontroller.it.scenario.fixtures.BrokerFailover;
+import io.mqcontroller.it.fixtures.AgentFailover;
+import io.mqcontroller.it.fixtures.BrokerFailover;
 import org.junit.jupiter.api.Test;
 
 /** Brokers of older releases, from registration to failover. */

@@ -2,9 +2,9 @@ package io.mqcontroller.it.scenario.features;
 
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.fault.Fault;
+import io.mqcontroller.it.fixtures.AgentFailover;
+import io.mqcontroller.it.fixtures.SwitchOver;
 import io.mqcontroller.it.process.Folders;
-import io.mqcontroller.it.scenario.fixtures.AgentFailover;
-import io.mqcontroller.it.scenario.fixtures.SwitchOver;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.params.ParameterizedTest;

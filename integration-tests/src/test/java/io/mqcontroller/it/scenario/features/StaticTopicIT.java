@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.fixtures.AgentFailover;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.operator.AdminTool;
 import io.mqcontroller.it.process.Checkout;
-import io.mqcontroller.it.scenario.fixtures.AgentFailover;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;

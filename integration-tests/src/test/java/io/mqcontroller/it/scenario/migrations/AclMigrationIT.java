@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
+import io.mqcontroller.it.fixtures.ApplicationClient;
+import io.mqcontroller.it.fixtures.UpgradeScenario;
 import io.mqcontroller.it.manual.ManualPage;
 import io.mqcontroller.it.operator.AdminTool;
 import io.mqcontroller.it.remoting.RemotingFrame;
-import io.mqcontroller.it.scenario.fixtures.ApplicationClient;
-import io.mqcontroller.it.scenario.fixtures.UpgradeScenario;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;

@@ -3,10 +3,10 @@ package io.mqcontroller.it.scenario.migrations;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.fixtures.UpgradeScenario;
 import io.mqcontroller.it.load.Traffic;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Folders;
-import io.mqcontroller.it.scenario.fixtures.UpgradeScenario;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;

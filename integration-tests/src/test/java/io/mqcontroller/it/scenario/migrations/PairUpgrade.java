@@ -2,8 +2,8 @@ package io.mqcontroller.it.scenario.migrations;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.client.ClientProcess;
+import io.mqcontroller.it.fixtures.UpgradeScenario;
 import io.mqcontroller.it.history.Send;
-import io.mqcontroller.it.scenario.fixtures.UpgradeScenario;
 import java.util.List;
 import java.util.concurrent.Callable;
 

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.GroupView;
+import io.mqcontroller.it.fixtures.NetworkScenario;
 import io.mqcontroller.it.load.TwoSides;
-import io.mqcontroller.it.scenario.fixtures.NetworkScenario;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -8,7 +8,7 @@ import io.mqcontroller.aged.AgedStore;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
 import io.mqcontroller.it.cluster.TestCluster;
-import io.mqcontroller.it.lifecycle.TemporaryRejections;
+import io.mqcontroller.it.fixtures.TemporaryRejections;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.remoting.RemotingClient;
 import java.io.IOException;

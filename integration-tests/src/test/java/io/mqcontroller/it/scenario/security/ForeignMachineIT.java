@@ -14,6 +14,7 @@ import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fault.Network;
 import io.mqcontroller.it.fault.WallClocks;
+import io.mqcontroller.it.fixtures.Rejections;
 import io.mqcontroller.it.load.Workload;
 import io.mqcontroller.it.operator.AdminTool;
 import io.mqcontroller.it.operator.OperatorCommand;

@@ -10,6 +10,7 @@ import io.mqcontroller.it.controller.ControllerClient;
 import io.mqcontroller.it.controller.ControllerCluster;
 import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.controller.GroupView;
+import io.mqcontroller.it.fixtures.Stranger;
 import io.mqcontroller.it.load.Workload;
 import io.mqcontroller.it.operator.AdminTool;
 import io.mqcontroller.it.operator.OperatorCommand;

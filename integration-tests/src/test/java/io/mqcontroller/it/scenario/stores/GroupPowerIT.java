@@ -4,7 +4,7 @@ import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.client.QueueClient;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.fault.Disks;
-import io.mqcontroller.it.lifecycle.TemporaryRejections;
+import io.mqcontroller.it.fixtures.TemporaryRejections;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.raft.process.Strace;
 import java.io.IOException;

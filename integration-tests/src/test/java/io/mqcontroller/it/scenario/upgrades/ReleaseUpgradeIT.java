@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.fixtures.AgentFailover;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.load.Workload;
 import io.mqcontroller.it.process.Checkout;
-import io.mqcontroller.it.scenario.fixtures.AgentFailover;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

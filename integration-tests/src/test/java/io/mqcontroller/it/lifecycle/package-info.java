@@ -1,5 +1,0 @@
-/**
- * The lifecycle campaign on real processes: what operators do to a group over months, judged by what consumers receive.
- * {@link LifecyclePlan} and {@link ConsumerOracle} are pure; {@link LifecycleRun} carries a plan out.
- */
-package io.mqcontroller.it.lifecycle;

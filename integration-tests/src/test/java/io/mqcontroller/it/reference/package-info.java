@@ -1,5 +1,0 @@
-/** Judges the recommended settings by what the reference application sees. */
-@NullMarked
-package io.mqcontroller.it.reference;
-
-import org.jspecify.annotations.NullMarked;

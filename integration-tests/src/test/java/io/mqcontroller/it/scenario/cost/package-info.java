@@ -1,2 +1,0 @@
-/** The work that a healthy or idle group does. */
-package io.mqcontroller.it.scenario.cost;

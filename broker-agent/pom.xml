@@ -139,7 +139,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- The jar that goes into a broker: ours, and protobuf and ASM under other names, for the broker may have its own. -->
+        <!-- The jar that goes into a broker: ours, and its libraries under other names, for the broker may have its own. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
@@ -149,10 +149,13 @@
             <configuration>
               <outputFile>${project.build.directory}/agent/mqcontroller-broker-agent.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
+              <!-- Keeps only the used classes of Commons IO. The classes that a filter includes all stay. -->
+              <minimizeJar>true</minimizeJar>
               <artifactSet>
                 <includes>
                   <include>io.mqcontroller:mqcontroller-proto</include>
                   <include>com.google.protobuf:protobuf-java</include>
+                  <include>commons-io:commons-io</include>
                   <include>org.ow2.asm:asm</include>
                 </includes>
               </artifactSet>
@@ -170,6 +173,10 @@
                   <artifact>org.ow2.asm:asm</artifact>
                   <includes><include>org/objectweb/asm/**</include></includes>
                 </filter>
+                <filter>
+                  <artifact>commons-io:commons-io</artifact>
+                  <excludes><exclude>META-INF/**</exclude></excludes>
+                </filter>
               </filters>
               <relocations>
                 <relocation>
@@ -179,6 +186,10 @@
                 <relocation>
                   <pattern>org.objectweb.asm</pattern>
                   <shadedPattern>io.mqcontroller.agent.asm</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.apache.commons.io</pattern>
+                  <shadedPattern>io.mqcontroller.agent.commonsio</shadedPattern>
                 </relocation>
               </relocations>
               <transformers>

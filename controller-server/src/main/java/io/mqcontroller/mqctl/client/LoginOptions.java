@@ -5,6 +5,7 @@ import io.mqcontroller.controller.config.ConfigLoader.Loaded;
 import io.mqcontroller.controller.config.Credentials;
 import io.mqcontroller.controller.config.InvalidConfigException;
 import io.mqcontroller.controller.config.TlsSettings;
+import io.mqcontroller.proto.config.FileText;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
 import io.mqcontroller.wire.client.Login;
@@ -13,8 +14,6 @@ import io.mqcontroller.wire.tls.CertifiedKey;
 import io.mqcontroller.wire.tls.ToolTls;
 import java.io.Console;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -183,12 +182,13 @@ final class LoginOptions {
     @SuppressWarnings("SystemConsoleNull") // Since Java 25, there is again no console without a terminal.
     private String secret() throws IOException, CallException {
         if (secretFile != null) {
-            return Files.readAllLines(secretFile, StandardCharsets.UTF_8).stream()
+            return FileText.read(secretFile)
+                    .lines()
                     .findFirst()
                     .map(String::strip)
-                    .filter(line -> !line.isEmpty())
-                    .orElseThrow(
-                            () -> new CallException(ExitCode.USAGE, secretFile + " has no secret in its first line"));
+                    .filter(line -> !line.isEmpty() && FileText.isValid(line))
+                    .orElseThrow(() -> new CallException(
+                            ExitCode.USAGE, secretFile + " has no secret in its first line, or is not in UTF-8"));
         }
         Console console = System.console();
         char[] typed = console == null ? null : console.readPassword("Secret for %s: ", user);

@@ -4,10 +4,10 @@ import io.mqcontroller.controller.config.AccessSettings;
 import io.mqcontroller.controller.config.Credentials;
 import io.mqcontroller.controller.config.UserRole;
 import io.mqcontroller.proto.config.ConfigFile;
+import io.mqcontroller.proto.config.FileText;
 import io.mqcontroller.proto.config.Secrets;
 import java.io.IOException;
 import java.net.URLEncoder;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -166,6 +166,11 @@ public record Users(Map<String, User> byName, Set<String> revoked) {
         for (String line : linesOf(file)) {
             number++;
             String[] words = line.strip().split("\\s+");
+            boolean comment = line.startsWith("#") && !words[0].equals(REVOKED);
+            if (!comment && !FileText.isValid(line)) {
+                throw new IOException("authenticationUserFile: line " + number + " of " + file
+                        + " has letters that are not UTF-8; save the file as UTF-8");
+            }
             if (words[0].equals(REVOKED)) {
                 if (words.length != 2) {
                     throw new IOException("authenticationUserFile: line " + number + " of " + file
@@ -173,7 +178,7 @@ public record Users(Map<String, User> byName, Set<String> revoked) {
                 }
                 revoke(words[1], revoked);
                 continue;
-            } else if (line.isBlank() || line.startsWith("#")) {
+            } else if (line.isBlank() || comment) {
                 continue;
             }
             Optional<User> user = userOf(words);
@@ -194,13 +199,10 @@ public record Users(Map<String, User> byName, Set<String> revoked) {
         revoked.add(asInCertificate(name));
     }
 
-    /** Bytes that are not UTF-8 spoil only their own line. */
     private static Optional<List<String>> linesIfReadable(Path file) {
         try {
-            return Optional.of(new String(ConfigFile.bytesOf(file), StandardCharsets.UTF_8)
-                    .lines()
-                    .toList());
-        } catch (IOException | IllegalArgumentException unreadable) {
+            return Optional.of(linesOf(file));
+        } catch (IOException unreadable) {
             return Optional.empty();
         }
     }
@@ -213,14 +215,9 @@ public record Users(Map<String, User> byName, Set<String> revoked) {
 
     private static List<String> linesOf(Path file) throws IOException {
         try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(ConfigFile.bytesOf(file)))
-                    .toString()
-                    .lines()
-                    .toList();
-        } catch (IllegalArgumentException tooLarge) {
-            throw new IOException("authenticationUserFile: " + file + " " + tooLarge.getMessage(), tooLarge);
+            return FileText.of(ConfigFile.bytesOf(file)).text().lines().toList();
+        } catch (IllegalArgumentException e) {
+            throw new IOException("authenticationUserFile: " + file + " " + e.getMessage(), e);
         }
     }
 

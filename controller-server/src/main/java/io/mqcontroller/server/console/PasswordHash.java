@@ -1,9 +1,8 @@
 package io.mqcontroller.server.console;
 
-import io.mqcontroller.proto.config.ConfigFile;
+import io.mqcontroller.proto.config.FileText;
 import io.mqcontroller.proto.config.Secrets;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -52,9 +51,7 @@ public final class PasswordHash {
      */
     public static PasswordHash read(Path file) throws IOException {
         try {
-            String[] parts = new String(ConfigFile.bytesOf(file), StandardCharsets.UTF_8)
-                    .strip()
-                    .split(":");
+            String[] parts = FileText.read(file).strip().split(":");
             if (parts.length == 4 && parts[0].equals(NAME)) {
                 int iterations = Integer.parseInt(parts[1]);
                 byte[] salt = Base64.getDecoder().decode(parts[2]);

@@ -29,7 +29,8 @@ import java.util.function.Supplier;
  * {@code enableControllerInNamesrv=true}. Without that it is a plain name server. Exit codes: those of Apache's name server; 1
  * when the controller can't start, 2 when its configuration is wrong.
  *
- * <p>Runs on the class path of RocketMQ's installation, so it uses the JDK alone, and classes of {@code proto} that do likewise.
+ * <p>Runs on the class path of RocketMQ's installation, so it uses only the JDK, and classes of {@code proto} that need no more than
+ * the Commons IO of that installation.
  */
 public final class NamesrvMain {
     /** System property with the class path of the controller; {@code DIR/*} stands for the jars of a folder. */

@@ -40,6 +40,23 @@ class UsersTest {
     }
 
     @Test
+    void aByteOrderMarkIsNoPartOfTheFirstName() throws IOException {
+        Files.writeString(file, "\uFEFFalice operator a\r\n");
+        assertEquals(Optional.of("a"), Users.read(settings).find("alice").map(Users.User::secret));
+    }
+
+    @Test
+    void onlyACommentMayHaveAnotherEncoding() throws IOException {
+        Files.writeString(file, "# café\nalice operator a\n", StandardCharsets.ISO_8859_1);
+        assertEquals(Optional.of("a"), Users.read(settings).find("alice").map(Users.User::secret));
+
+        Files.writeString(file, "alice operator a\n#!revoked rené\n", StandardCharsets.ISO_8859_1);
+        assertEquals(
+                "authenticationUserFile: line 2 of " + file + " has letters that are not UTF-8; save the file as UTF-8",
+                assertThrows(IOException.class, () -> Users.read(settings)).getMessage());
+    }
+
+    @Test
     void aDeletedFileRemovesPeopleButNeitherBrokersNorRevocations() throws IOException {
         Files.delete(file);
         assertRemaining(Set.of("admin", "inner"), Set.of("eve"));

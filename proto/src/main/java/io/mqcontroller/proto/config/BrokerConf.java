@@ -3,10 +3,6 @@ package io.mqcontroller.proto.config;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +12,8 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * A broker's configuration file, read so that RocketMQ and the agent understand the same, and so that a broker that
@@ -46,13 +43,13 @@ public record BrokerConf(Properties properties, List<String> notices) {
 
     static BrokerConf parse(Path file, byte[] bytes, Set<String> keys, String home) {
         List<String> notices = new ArrayList<>();
-        RewrittenFile chosen = RewrittenFile.of(bytes);
+        RewrittenFile chosen = naming(file, () -> RewrittenFile.of(bytes));
         if (!chosen.dropped().isEmpty()) {
             notices.add("RocketMQ has written its defaults into " + file + ", so these lines count as unset: "
                     + String.join(", ", chosen.dropped())
                     + ". To choose such a value, write it as \"key = value\", with spaces");
         }
-        Properties properties = understood(file, chosen.bytes(), keys, home, notices);
+        Properties properties = naming(file, () -> understood(file, chosen.bytes(), keys, home, notices));
         rejectJoinedLines(file, properties, keys);
         oldSpelling(file, properties, home).ifPresent(notices::add);
         epochsInFolder(properties).ifPresent(notices::add);
@@ -66,7 +63,8 @@ public record BrokerConf(Properties properties, List<String> notices) {
      * @throws IllegalArgumentException that names the file and what is wrong with it
      */
     public static Properties readAsRocketMq(Path file) {
-        return literal(file, bytesOf(file));
+        byte[] bytes = bytesOf(file);
+        return naming(file, () -> literal(bytes));
     }
 
     /**
@@ -129,61 +127,61 @@ public record BrokerConf(Properties properties, List<String> notices) {
         }
     }
 
-    /**
-     * RocketMQ takes quotes, remarks and byte-order marks for parts of keys and values, and does not see keys in another
-     * letter case. What is meant counts, unless the store has been used under RocketMQ's reading: it would not be found
-     * again.
-     */
-    private static Properties understood(Path file, byte[] bytes, Set<String> keys, String home, List<String> notices) {
-        ConfigFile parsed = parse(file, bytes, isUtf8(bytes) ? StandardCharsets.UTF_8 : StandardCharsets.ISO_8859_1);
-        Properties meant = named(parsed, keys, home);
-        notices.addAll(parsed.repeated());
-        Properties latin = withLatinValues(meant, named(parse(file, bytes, StandardCharsets.ISO_8859_1), keys, home));
-        if (!latin.equals(meant)) {
-            boolean utf8 = fit(meant, home) > fit(latin, home);
-            notices.add(file + " has letters beyond ASCII and is read as "
-                    + (utf8 ? "UTF-8, as this store has been used" : "ISO-8859-1, as RocketMQ reads it")
-                    + "; written as \\uXXXX they are always the same");
-            meant = utf8 ? meant : latin;
-        }
-        Properties literal = literal(file, bytes);
-        Properties differing = new Properties();
-        differing.putAll(meant);
-        differing.entrySet().removeAll(literal.entrySet());
-        if (differing.isEmpty()) {
-            return meant;
-        }
-        boolean usedSo = fit(literal, home) > fit(meant, home);
-        notices.add("RocketMQ's own broker reads otherwise what " + file + " says of "
-                + differing.stringPropertyNames().stream()
-                        .sorted()
-                        .map(key -> keys.contains(key) ? key : Secrets.shownKey(key, differing.getProperty(key)))
-                        .collect(Collectors.joining(", "))
-                + ": to it quotes, ~, comments after a value, letter case and byte-order marks matter"
-                + (usedSo ? ". This store has been used so, and it is read so here too" : ""));
-        return usedSo ? literal : meant;
-    }
-
-    /**
-     * RocketMQ reads ISO-8859-1 but writes UTF-8, and older agents read that: letters beyond ASCII may mean either. The
-     * store knows under which name it has been used.
-     */
-    private static Properties withLatinValues(Properties utf8, Properties latin) {
-        Properties values = new Properties();
-        for (String key : utf8.stringPropertyNames()) {
-            String value = utf8.getProperty(key);
-            boolean ascii = value.chars().allMatch(letter -> letter < 0x80);
-            values.setProperty(key, ascii ? value : latin.getProperty(key, value));
-        }
-        return values;
-    }
-
-    private static ConfigFile parse(Path file, byte[] bytes, Charset charset) {
+    private static <T> T naming(Path file, Supplier<T> reading) {
         try {
-            return ConfigFile.parse(bytes, charset);
+            return reading.get();
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
         }
+    }
+
+    /**
+     * Returns the reading of the file that {@linkplain #fit fits} an existing store best, and of equals the first. The same lines can
+     * name several directories and groups, and a store exists only under the reading with which it was created. RocketMQ reads
+     * ISO-8859-1, rewrites the file in UTF-8, and takes quotes, comments and byte-order marks for parts of keys and values.
+     */
+    private static Properties understood(Path file, byte[] bytes, Set<String> keys, String home, List<String> notices) {
+        ConfigFile eightBit = ConfigFile.parse(ConfigFile.lines(FileText.ofLatin1(bytes)));
+        List<String> lines = ConfigFile.lines(FileText.of(bytes));
+        ConfigFile parsed = lines.stream().allMatch(FileText::isValid) ? ConfigFile.parse(lines) : eightBit;
+        Properties utf8 = named(parsed, keys, home);
+        Properties latin1 = named(eightBit, keys, home);
+        Properties literal = literal(bytes);
+        // A new replica needs the names that the others of its group have, and those may be unmodified brokers.
+        Properties forNewStore = (Properties) utf8.clone();
+        forNewStore.replaceAll((key, value) -> isAscii(value) ? value : latin1.getOrDefault(key, value));
+
+        Properties meant = bestFit(home, forNewStore, utf8, latin1);
+        Properties chosen = bestFit(home, meant, literal);
+        notices.addAll(parsed.repeated());
+        if (!forNewStore.equals(utf8)) {
+            notices.add(file + " has letters beyond ASCII and is read as "
+                    + (chosen.equals(utf8) ? "UTF-8, as this store has been used" : "ISO-8859-1, as RocketMQ reads it")
+                    + "; written as \\uXXXX they are always the same");
+        }
+        List<String> differing = meant.stringPropertyNames().stream()
+                .filter(key -> !meant.getProperty(key).equals(literal.getProperty(key)))
+                .sorted()
+                .map(key -> keys.contains(key) ? key : Secrets.shownKey(key, meant.getProperty(key)))
+                .toList();
+        if (differing.isEmpty()) {
+            return meant;
+        }
+        notices.add("RocketMQ's own broker reads otherwise what " + file + " says of " + String.join(", ", differing)
+                + ": to it quotes, ~, comments after a value, letter case and byte-order marks matter"
+                + (chosen.equals(literal) ? ". This store has been used so, and it is read so here too" : ""));
+        return chosen;
+    }
+
+    private static Properties bestFit(String home, Properties... readings) {
+        return Stream.of(readings)
+                .distinct()
+                .reduce((best, next) -> fit(next, home) > fit(best, home) ? next : best)
+                .orElseThrow();
+    }
+
+    private static boolean isAscii(Object value) {
+        return value.toString().chars().allMatch(letter -> letter < 0x80);
     }
 
     /** The values under the keys as RocketMQ spells them; one that is spelled rightly wins. */
@@ -199,15 +197,6 @@ public record BrokerConf(Properties properties, List<String> notices) {
         });
         properties.replace("brokerClusterName", "", "DefaultCluster");
         return properties;
-    }
-
-    private static boolean isUtf8(byte[] bytes) {
-        try {
-            StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
-            return true;
-        } catch (CharacterCodingException e) {
-            return false;
-        }
     }
 
     /** How surely the store that such a configuration names is this broker's: 2 by its name, 1 by its messages. */
@@ -290,14 +279,12 @@ public record BrokerConf(Properties properties, List<String> notices) {
     }
 
     /** What RocketMQ's own broker reads. Blanks behind a value have never counted here. */
-    private static Properties literal(Path file, byte[] bytes) {
+    private static Properties literal(byte[] bytes) {
         Properties properties = new Properties();
         try {
             properties.load(new ByteArrayInputStream(bytes));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
         }
         properties.replaceAll((key, value) -> value.toString().strip());
         return properties;

@@ -2,7 +2,6 @@ package io.mqcontroller.proto.config;
 
 import io.mqcontroller.proto.files.FileSync;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -52,12 +51,11 @@ public final class BrokerConfEditor {
 
     /** Replaces the first line of each key, drops its repetitions, and appends the keys that have no line. */
     static byte[] edit(byte[] bytes, Map<String, String> changes) {
-        Charset charset = FileText.losslessCharset(bytes);
-        String text = new String(bytes, charset);
-        String mark = FileText.byteOrderMark(text);
+        FileText file = FileText.ofLatin1(bytes);
+        String text = file.text();
         String lineEnd = text.contains("\r\n") ? "\r\n" : "\n";
-        List<String> lines = List.of(AFTER_LINE_END.split(text.substring(mark.length())));
-        List<String> uncommented = FileText.lines(bytes, charset);
+        List<String> lines = List.of(AFTER_LINE_END.split(text));
+        List<String> uncommented = ConfigFile.lines(file);
         SortedMap<String, String> unwritten = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         changes.forEach((key, value) -> unwritten.put(key, BrokerConf.chosenLine(key, value) + lineEnd));
 
@@ -78,7 +76,7 @@ public final class BrokerConfEditor {
         }
         String kept = String.join("", edited);
         boolean ended = kept.isEmpty() || kept.endsWith("\n") || kept.endsWith("\r");
-        return (mark + kept + (ended ? "" : lineEnd) + String.join("", unwritten.values())).getBytes(charset);
+        return file.withText(kept + (ended ? "" : lineEnd) + String.join("", unwritten.values()));
     }
 
     /** An odd number of backslashes joins a line to the next. */

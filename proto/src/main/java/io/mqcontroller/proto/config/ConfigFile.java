@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,12 +63,14 @@ public record ConfigFile(SortedMap<String, String> values, List<String> repeated
 
     /** Reads the bytes of a file, as {@link #read} does. */
     public static ConfigFile parse(byte[] bytes) {
-        return parse(FileText.lines(bytes));
-    }
-
-    /** Reads a file for a program that has always read its letters in this encoding. UTF-16 is recognized all the same. */
-    public static ConfigFile parse(byte[] bytes, Charset eightBit) {
-        return parse(FileText.lines(bytes, eightBit));
+        List<String> lines = lines(FileText.of(bytes));
+        for (int i = 0; i < lines.size(); i++) {
+            if (!FileText.isValid(lines.get(i))) {
+                throw new IllegalArgumentException(
+                        "line " + (i + 1) + " has letters that are not UTF-8; save the file as UTF-8");
+            }
+        }
+        return parse(lines);
     }
 
     static ConfigFile parse(List<String> lines) {
@@ -104,6 +105,46 @@ public record ConfigFile(SortedMap<String, String> values, List<String> repeated
         String filledIn = text.replace("${user.home}", home).replace("${HOME}", home);
         boolean ofUser = filledIn.equals("~") || filledIn.startsWith("~/") || filledIn.startsWith("$HOME/");
         return ofUser ? home + filledIn.substring(filledIn.startsWith("~") ? 1 : "$HOME".length()) : filledIn;
+    }
+
+    /**
+     * The lines of the text without their comments.
+     *
+     * @throws IllegalArgumentException if a comment does not end
+     */
+    static List<String> lines(FileText file) {
+        List<String> lines = new ArrayList<>();
+        int openedAt = 0;
+        for (String line : file.text().replace("\uFEFF", "").split("\r\n|\r|\n", -1)) {
+            String rest = line.strip();
+            if (openedAt == 0 && rest.startsWith("<!--")) {
+                openedAt = lines.size() + 1;
+                rest = rest.substring(4);
+            }
+            if (openedAt > 0) {
+                int end = rest.indexOf("-->");
+                rest = end < 0 ? "" : rest.substring(end + 3).strip();
+                openedAt = end < 0 ? openedAt : 0;
+                lines.add(rest);
+            } else {
+                lines.add(rest.startsWith("#") || rest.startsWith("!") ? "" : withoutLastRemark(line));
+            }
+        }
+        if (openedAt > 0) {
+            throw new IllegalArgumentException(
+                    "line " + openedAt + " begins a comment with <!-- that does not end; close it with -->");
+        }
+        return lines;
+    }
+
+    /** A value has no blank before a #: what follows is a remark, as {@code mqcontroller -p} writes it. */
+    private static String withoutLastRemark(String line) {
+        for (int i = 1; i < line.length(); i++) {
+            if (line.charAt(i) == '#' && Character.isWhitespace(line.charAt(i - 1))) {
+                return line.substring(0, i).stripTrailing();
+            }
+        }
+        return line;
     }
 
     private static void add(String key, String value, SortedMap<String, String> values, List<String> repeated) {

@@ -1,6 +1,5 @@
 package io.mqcontroller.proto.config;
 
-import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -44,8 +43,8 @@ public record RewrittenFile(byte[] bytes, List<String> dropped) {
 
     /** Leaves a file that a person wrote unchanged. */
     public static RewrittenFile of(byte[] bytes) {
-        Charset charset = FileText.losslessCharset(bytes);
-        String text = new String(bytes, charset);
+        FileText file = FileText.ofLatin1(bytes);
+        String text = file.text();
         if (GENERATED_LINE.matcher(text).results().count() < MIN_GENERATED_LINES) {
             return new RewrittenFile(bytes, List.of());
         }
@@ -57,7 +56,7 @@ public record RewrittenFile(byte[] bytes, List<String> dropped) {
                 dropped.add(line);
             }
         }
-        return new RewrittenFile(text.getBytes(charset), List.copyOf(dropped));
+        return new RewrittenFile(file.withText(text), List.copyOf(dropped));
     }
 
     /** Formats a line that keeps its meaning in a file of any length. */

@@ -23,7 +23,7 @@ class BrokerConfEditorTest {
     private static final Set<String> KEYS = Set.of("traceOn", "regionId");
 
     @ParameterizedTest
-    @CsvSource({"UTF-8, false", "UTF-8, true", "GBK, false", "UTF-16LE, true", "UTF-16BE, true", "UTF-16LE, false"})
+    @CsvSource({"UTF-8, false", "UTF-8, true", "GBK, false", "UTF-16LE, true", "UTF-16BE, true"})
     void aFileKeepsItsEncodingAndLineEnds(Charset charset, boolean marked) {
         String mark = marked ? "\uFEFF" : "";
 

@@ -2,7 +2,9 @@ package io.mqcontroller.proto.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -19,11 +21,13 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class BrokerConfTest {
     private static final Set<String> KEYS = Set.of(
             "asyncLearner",
+            "brokerClusterName",
             "brokerHeartbeatInterval",
             "brokerName",
             "controllerHeartBeatTimeoutMills",
@@ -84,6 +88,49 @@ class BrokerConfTest {
         assertEquals("b\u00fc", conf.properties().getProperty("brokerName"));
     }
 
+    /** The name ends in a byte that ISO-8859-1 takes for a soft hyphen, which only RocketMQ's launcher keeps. */
+    @ParameterizedTest
+    @ValueSource(strings = {"\u00e4\u00b8\u00ad", "\u00e4\u00b8", "\u4e2d"})
+    void aStoreIsFoundUnderEachNameThatAReadingHasGivenIt(String stored) throws IOException {
+        Files.writeString(folder.resolve("brokerIdentity"), stored + "#b#2");
+        for (String start : List.of("", "\ufeff\n", "# \ufffd\n")) {
+            BrokerConf conf = read(start + "brokerClusterName=\u4e2d\nbrokerName=b\nstorePathRootDir=" + folder);
+
+            assertEquals(stored, conf.properties().getProperty("brokerClusterName"), start);
+        }
+    }
+
+    @Test
+    void aStoreIsFoundUnderEachPathThatAReadingHasGivenIt() throws IOException {
+        assumeTrue(Charset.forName(System.getProperty("sun.jnu.encoding")).equals(StandardCharsets.UTF_8));
+        for (String name : List.of("\u00c3\u00bc", "\u00fc", "\u00c3\u00bc # disk")) {
+            Path store = Files.createDirectories(folder.resolve(name));
+            Files.writeString(store.resolve("brokerIdentity"), "DefaultCluster#b#2");
+
+            BrokerConf conf = read("brokerName=b\nstorePathRootDir=" + folder + "/\u00fc # disk\n");
+
+            assertEquals(store.toString(), conf.properties().getProperty("storePathRootDir"));
+            Files.delete(store.resolve("brokerIdentity"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"GBK, '# \u5b58\u50a8', ''", "ISO-8859-1, '# gr\u00fc\u00dfe', '\u00a0'"})
+    void aFileInALegacyEncodingIsRead(Charset charset, String comment, String space) throws IOException {
+        BrokerConf conf = read(comment + "\nstorePathRootDir" + space + "=/data " + comment + "\n", charset);
+
+        assertEquals(Map.of("storePathRootDir", "/data"), conf.properties());
+    }
+
+    @Test
+    void utf16WithoutAMarkIsRejected() {
+        String message = assertThrows(
+                        IllegalArgumentException.class, () -> read("brokerName=b\n", StandardCharsets.UTF_16LE))
+                .getMessage();
+
+        assertTrue(message.startsWith(folder.resolve("broker.conf") + ": line 1 has a NUL byte"), message);
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -95,9 +142,10 @@ class BrokerConfTest {
             })
     void whatIsMeantCounts(String text) throws IOException {
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16)) {
+            String mark = charset.equals(StandardCharsets.UTF_16LE) ? "\ufeff" : "";
             assertEquals(
                     Map.of("storePathRootDir", "/data", "brokerName", "b"),
-                    read(text, charset).properties(),
+                    read(mark + text, charset).properties(),
                     charset.toString());
         }
     }

@@ -18,12 +18,31 @@ class ConfigFileTest {
         String text = "# 备注\nname = group1\npath=/data/é\n";
         Map<String, String> expected = Map.of("name", "group1", "path", "/data/é");
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
-            assertEquals(expected, ConfigFile.parse(text.getBytes(charset)).values(), charset + " without a mark");
             assertEquals(
                     expected,
                     ConfigFile.parse(("\uFEFF" + text).getBytes(charset)).values(),
-                    charset + " with one");
+                    charset + " with a mark");
         }
+        assertEquals(expected, read(text));
+    }
+
+    @Test
+    void utf16WithoutAMarkIsRejected() {
+        for (Charset charset : List.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
+            assertEquals(
+                    "line 1 has a NUL byte, so the file is in UTF-16 without a byte-order mark, or is not text; save it as UTF-8",
+                    assertThrows(IllegalArgumentException.class, () -> ConfigFile.parse("a=1\n".getBytes(charset)))
+                            .getMessage());
+        }
+    }
+
+    /** Windows PowerShell appends in UTF-16, whatever the file has. */
+    @Test
+    void anAppendedLineInUtf16IsNamed() {
+        String message = assertThrows(IllegalArgumentException.class, () -> read("a=1\r\n\r\nb\0=\0002\0"))
+                .getMessage();
+
+        assertTrue(message.startsWith("line 3 has a NUL byte"), message);
     }
 
     @Test

@@ -31,6 +31,7 @@ class AgentJarIT {
         }
         assertTrue(packages.contains("io.mqcontroller.agent.rocketmq"), packages.toString());
         assertTrue(packages.contains("io.mqcontroller.agent.protobuf"), packages.toString());
+        assertTrue(packages.contains("io.mqcontroller.agent.commonsio.input"), packages.toString());
         packages.removeIf(name -> name.startsWith("io.mqcontroller.agent"));
         assertEquals(
                 new TreeSet<>(List.of(

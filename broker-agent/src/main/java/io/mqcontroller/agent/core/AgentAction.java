@@ -7,105 +7,32 @@ import java.util.TreeSet;
 
 /**
  * An action that the core asks of its driver; the actions of a step must happen in list order. Actions that end or
- * shorten the write permit come before everything that could make another replica master.
+ * shorten the write permit come before everything that could make another replica master. No action may block its driver: slow work
+ * answers by an event.
  */
 public sealed interface AgentAction {
-    void executeWith(Executor executor);
-
-    /**
-     * Carries actions out: the driver in a broker, the simulation in tests. Nothing may block: slow work answers by an
-     * event.
-     */
-    interface Executor {
-        void dial(Dial action);
-
-        void hangUp(HangUp action);
-
-        void ask(Ask action);
-
-        void storeIdentity(StoreIdentity action);
-
-        void allowWrites(AllowWrites action);
-
-        void fence(Fence action);
-
-        void prepare(Prepare action);
-
-        void cancelPreparation(CancelPreparation action);
-
-        void announceMaster(AnnounceMaster action);
-
-        void pauseWrites(PauseWrites action);
-
-        void resumeWrites(ResumeWrites action);
-
-        void becomeMaster(BecomeMaster action);
-
-        void becomeSlave(BecomeSlave action);
-
-        void leaveGroup(LeaveGroup action);
-
-        void followHaAddress(FollowHaAddress action);
-
-        void useSyncStateSet(UseSyncStateSet action);
-
-        void useAckRule(UseAckRule action);
-
-        void useGroupMinimum(UseGroupMinimum action);
-
-        void askPeer(AskPeer action);
-
-        void answerPeer(AnswerPeer action);
-
-        void probePort(ProbePort action);
-
-        void note(Note action);
-
-        void stopped(Stopped action);
-    }
-
     /**
      * Connect to this controller and say hello. Answered by {@link AgentEvent.Greeted} or
      * {@link AgentEvent.ConnectionLost} with the same number, within a time of the driver's. The core hangs up the one
      * before.
      */
-    record Dial(long connection, String address) implements AgentAction {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.dial(this);
-        }
-    }
+    record Dial(long connection, String address) implements AgentAction {}
 
     /** Close the connection. Nothing that it still says counts; no {@link AgentEvent.ConnectionLost} is needed. */
-    record HangUp(long connection) implements AgentAction {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.hangUp(this);
-        }
-    }
+    record HangUp(long connection) implements AgentAction {}
 
     /**
      * Send a request. Answered by {@link AgentEvent.Answered}, or never: the core has its own timeout.
      *
      * @param request unique per connection, never 0
      */
-    record Ask(long connection, long request, ControllerRequest content) implements AgentAction {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.ask(this);
-        }
-    }
+    record Ask(long connection, long request, ControllerRequest content) implements AgentAction {}
 
     /**
      * Write the identity file, synced: with a check code the temporary one, without the final one (and then the
      * temporary one goes), and with it whether it is rejected. Answered by {@link AgentEvent.IdentityStored} or {@link AgentEvent.IdentityNotStored}.
      */
-    record StoreIdentity(Identity identity) implements AgentAction {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.storeIdentity(this);
-        }
-    }
+    record StoreIdentity(Identity identity) implements AgentAction {}
 
     /**
      * The broker, master under this epoch, may take writes and acknowledge them until then, on the clock of
@@ -114,66 +41,31 @@ public sealed interface AgentAction {
      *
      * @param untilMs {@link Long#MAX_VALUE}: no end
      */
-    record AllowWrites(int masterEpoch, long untilMs) implements AgentAction {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.allowWrites(this);
-        }
-    }
+    record AllowWrites(int masterEpoch, long untilMs) implements AgentAction {}
 
     /**
      * Take and acknowledge no write from now on, until the next {@link AllowWrites}. In force when the call returns.
      */
-    record Fence(String reason) implements AgentAction {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.fence(this);
-        }
-    }
+    record Fence(String reason) implements AgentAction {}
 
     /**
      * Take no write from now on, until {@link ResumeWrites}; writes that were taken before may be acknowledged as long
      * as {@link AllowWrites} lasts. Sends of clients are better kept meanwhile than refused. In force when the call
      * returns; answered by {@link AgentEvent.WritesPaused} as soon as nothing is being appended, or never.
      */
-    record PauseWrites(long number) implements AgentAction {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.pauseWrites(this);
-        }
-    }
+    record PauseWrites(long number) implements AgentAction {}
 
     /** Prepare a hand-over while writes continue. Answered by {@link AgentEvent.Prepared}, or never. */
-    record Prepare(long number, String successorAddress) implements AgentAction {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.prepare(this);
-        }
-    }
+    record Prepare(long number, String successorAddress) implements AgentAction {}
 
     /** Abandon the last {@link Prepare}, if it is still running. */
-    record CancelPreparation() implements AgentAction {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.cancelPreparation(this);
-        }
-    }
+    record CancelPreparation() implements AgentAction {}
 
     /** Tell the broker who was elected, be it itself. Precedes the role switch, and also comes while the agent stops. */
-    record AnnounceMaster(String address) implements AgentAction {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.announceMaster(this);
-        }
-    }
+    record AnnounceMaster(String address) implements AgentAction {}
 
     /** End {@link PauseWrites}: from now on {@link AllowWrites} and {@link Fence} alone decide. */
-    record ResumeWrites() implements AgentAction {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.resumeWrites(this);
-        }
-    }
+    record ResumeWrites() implements AgentAction {}
 
     /**
      * Make the broker master under this epoch, with this set to count acknowledgements against and
@@ -181,12 +73,7 @@ public sealed interface AgentAction {
      * switch at a time; answered by {@link AgentEvent.SwitchDone} or {@link AgentEvent.SwitchFailed}. May find the
      * broker master already, under a lower epoch, or half-way from a failed attempt.
      */
-    record BecomeMaster(long attempt, int masterEpoch, SyncStateSet syncStateSet) implements AgentAction {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.becomeMaster(this);
-        }
-    }
+    record BecomeMaster(long attempt, int masterEpoch, SyncStateSet syncStateSet) implements AgentAction {}
 
     /**
      * Make the broker slave of this master. As {@link BecomeMaster}.
@@ -195,20 +82,10 @@ public sealed interface AgentAction {
      *     {@link FollowHaAddress} tells
      */
     record BecomeSlave(long attempt, int masterEpoch, long master, String address, String haAddress)
-            implements AgentAction {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.becomeSlave(this);
-        }
-    }
+            implements AgentAction {}
 
     /** Copy the master's log from this address, as a slave. */
-    record FollowHaAddress(String haAddress) implements AgentAction {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.followHaAddress(this);
-        }
-    }
+    record FollowHaAddress(String haAddress) implements AgentAction {}
 
     /**
      * Use this SyncStateSet, as a master.
@@ -223,31 +100,16 @@ public sealed interface AgentAction {
         public UseSyncStateSet {
             acking = Collections.unmodifiableSortedSet(new TreeSet<>(acking));
         }
-
-        @Override
-        public void executeWith(Executor executor) {
-            executor.useSyncStateSet(this);
-        }
     }
 
     /** Acknowledge by this rule from now on. In force when the call returns. */
-    record UseAckRule(AckRule rule) implements AgentAction {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.useAckRule(this);
-        }
-    }
+    record UseAckRule(AckRule rule) implements AgentAction {}
 
     /**
      * Use this {@code minInSyncReplicas} in every role, unless the broker has a value of its own. It is enforced when the call returns.
      * The driver then sends a report.
      */
-    record UseGroupMinimum(int minimum) implements AgentAction {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.useGroupMinimum(this);
-        }
-    }
+    record UseGroupMinimum(int minimum) implements AgentAction {}
 
     /**
      * Ask a peer ({@code PeerConfirmRequest}). Answered by {@link AgentEvent.PeerAnswered} or
@@ -257,31 +119,16 @@ public sealed interface AgentAction {
      * @param ackRule by which the asking master acknowledges
      */
     record AskPeer(long question, long brokerId, String address, int masterEpoch, long leaseMs, AckRule ackRule)
-            implements AgentAction {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.askPeer(this);
-        }
-    }
+            implements AgentAction {}
 
     /** Answers {@link AgentEvent.PeerAsked}. */
-    record AnswerPeer(long question, boolean confirmed, int knownMasterEpoch) implements AgentAction {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.answerPeer(this);
-        }
-    }
+    record AnswerPeer(long question, boolean confirmed, int knownMasterEpoch) implements AgentAction {}
 
     /** Note an event for the log and the metrics. */
     record Note(Kind kind, String text) implements AgentAction {
         public Note {
             Objects.requireNonNull(kind, "kind");
             Objects.requireNonNull(text, "text");
-        }
-
-        @Override
-        public void executeWith(Executor executor) {
-            executor.note(this);
         }
 
         /** The subject of a {@link Note}. */
@@ -302,29 +149,14 @@ public sealed interface AgentAction {
     }
 
     /** End the agent: it holds neither role nor lease any more, and the process may end. */
-    record Stopped() implements AgentAction {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.stopped(this);
-        }
-    }
+    record Stopped() implements AgentAction {}
 
     /** End the broker's role, after any switch that is under way. It gets no other role in this process. Not answered. */
-    record LeaveGroup() implements AgentAction {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.leaveGroup(this);
-        }
-    }
+    record LeaveGroup() implements AgentAction {}
 
     /**
      * Probe whether this port is open, by connecting and closing at once. Answered by {@link AgentEvent.PortProbed}, or
      * never.
      */
-    record ProbePort(long number, String address) implements AgentAction {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.probePort(this);
-        }
-    }
+    record ProbePort(long number, String address) implements AgentAction {}
 }

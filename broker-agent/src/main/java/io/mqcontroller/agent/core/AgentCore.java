@@ -348,12 +348,16 @@ public final class AgentCore {
                 // Requests that failed for other reasons are repeated in their own time.
             }
         }
-        if (request instanceof ControllerRequest.NextBrokerId
-                || request instanceof ControllerRequest.ApplyBrokerId
-                || request instanceof ControllerRequest.Register) {
-            registration.onRefused(request, answer);
-        } else if (request instanceof ControllerRequest.ElectMaster) {
-            periodicRequests.onElectionRefused(answer);
+        switch (request) {
+            case ControllerRequest.NextBrokerId _, ControllerRequest.ApplyBrokerId _, ControllerRequest.Register _ ->
+                registration.onRefused(request, answer);
+            case ControllerRequest.ElectMaster _ -> periodicRequests.onElectionRefused(answer);
+            case ControllerRequest.Heartbeat _,
+                    ControllerRequest.AlterSyncStateSet _,
+                    ControllerRequest.GetGroup _,
+                    ControllerRequest.GetCluster _ -> {
+                // The reason alone decides what follows.
+            }
         }
     }
 

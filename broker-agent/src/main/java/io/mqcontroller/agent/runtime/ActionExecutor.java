@@ -18,8 +18,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 
-/** Carries out the core's actions. All methods of {@code Executor} run on the agent's thread; none waits. */
-final class ActionExecutor implements AgentAction.Executor {
+/** Carries out the core's actions. It runs on the agent's thread, and never waits. */
+final class ActionExecutor {
     /** The parts of the runtime that the executor works with. */
     record Parts(
             AgentConfig config,
@@ -76,23 +76,36 @@ final class ActionExecutor implements AgentAction.Executor {
         parts.controller().close();
     }
 
-    @Override
-    public void dial(AgentAction.Dial action) {
-        parts.controller().dial(action);
+    void execute(AgentAction action) {
+        BrokerReplica replica = parts.replica();
+        switch (action) {
+            case AgentAction.Dial dial -> parts.controller().dial(dial);
+            case AgentAction.HangUp hangUp -> parts.controller().hangUp(hangUp);
+            case AgentAction.Ask ask -> parts.controller().ask(ask);
+            case AgentAction.StoreIdentity store -> storeIdentity(store);
+            case AgentAction.AllowWrites allow -> allowWrites(allow);
+            case AgentAction.Fence _ -> parts.permit().revoke();
+            case AgentAction.Prepare prepare -> prepare(prepare);
+            case AgentAction.CancelPreparation _ -> preparation.cancel(false);
+            case AgentAction.AnnounceMaster(var address) -> replica.onMasterKnown(address);
+            case AgentAction.PauseWrites pause -> pauseWrites(pause);
+            case AgentAction.ResumeWrites _ -> parts.permit().resume();
+            case AgentAction.BecomeMaster promotion -> becomeMaster(promotion);
+            case AgentAction.BecomeSlave demotion -> becomeSlave(demotion);
+            case AgentAction.LeaveGroup _ -> leaveGroup();
+            case AgentAction.FollowHaAddress(var haAddress) -> replica.followHaAddress(haAddress);
+            case AgentAction.UseSyncStateSet set -> replica.acknowledgeBy(set.acking(), set.counted(), set.withholds());
+            case AgentAction.UseAckRule(var rule) -> replica.useAckRule(rule);
+            case AgentAction.UseGroupMinimum minimum -> useGroupMinimum(minimum);
+            case AgentAction.AskPeer question -> askPeer(question);
+            case AgentAction.AnswerPeer answer -> parts.peers().answer(answer);
+            case AgentAction.ProbePort probe -> probePort(probe);
+            case AgentAction.Note note -> note(note);
+            case AgentAction.Stopped _ -> onStopped();
+        }
     }
 
-    @Override
-    public void hangUp(AgentAction.HangUp action) {
-        parts.controller().hangUp(action);
-    }
-
-    @Override
-    public void ask(AgentAction.Ask action) {
-        parts.controller().ask(action);
-    }
-
-    @Override
-    public void storeIdentity(AgentAction.StoreIdentity action) {
+    private void storeIdentity(AgentAction.StoreIdentity action) {
         identityWrites.offer(() -> {
             try {
                 identityFile.store(action.identity());
@@ -103,8 +116,7 @@ final class ActionExecutor implements AgentAction.Executor {
         });
     }
 
-    @Override
-    public void allowWrites(AgentAction.AllowWrites action) {
+    private void allowWrites(AgentAction.AllowWrites action) {
         if (action.untilMs() == Long.MAX_VALUE) {
             parts.permit().grantWithoutEnd(action.masterEpoch());
         } else {
@@ -112,13 +124,7 @@ final class ActionExecutor implements AgentAction.Executor {
         }
     }
 
-    @Override
-    public void fence(AgentAction.Fence action) {
-        parts.permit().revoke();
-    }
-
-    @Override
-    public void prepare(AgentAction.Prepare action) {
+    private void prepare(AgentAction.Prepare action) {
         try {
             preparation = parts.replica().prepareHandOver(action.successorAddress());
         } catch (RuntimeException e) {
@@ -134,18 +140,7 @@ final class ActionExecutor implements AgentAction.Executor {
                                         .toString())));
     }
 
-    @Override
-    public void cancelPreparation(AgentAction.CancelPreparation action) {
-        preparation.cancel(false);
-    }
-
-    @Override
-    public void announceMaster(AgentAction.AnnounceMaster action) {
-        parts.replica().onMasterKnown(action.address());
-    }
-
-    @Override
-    public void pauseWrites(AgentAction.PauseWrites action) {
+    private void pauseWrites(AgentAction.PauseWrites action) {
         parts.replica().keepSends();
         parts.permit().pause();
         switches.execute(() -> {
@@ -158,13 +153,7 @@ final class ActionExecutor implements AgentAction.Executor {
         });
     }
 
-    @Override
-    public void resumeWrites(AgentAction.ResumeWrites action) {
-        parts.permit().resume();
-    }
-
-    @Override
-    public void becomeMaster(AgentAction.BecomeMaster action) {
+    private void becomeMaster(AgentAction.BecomeMaster action) {
         MasterRole role = new MasterRole(
                 brokerId, action.masterEpoch(), action.syncStateSet().members());
         carryOut(action.attempt(), () -> {
@@ -183,8 +172,7 @@ final class ActionExecutor implements AgentAction.Executor {
         }
     }
 
-    @Override
-    public void becomeSlave(AgentAction.BecomeSlave action) {
+    private void becomeSlave(AgentAction.BecomeSlave action) {
         SlaveRole role =
                 new SlaveRole(brokerId, action.masterEpoch(), action.master(), action.address(), action.haAddress());
         carryOut(action.attempt(), () -> {
@@ -194,8 +182,7 @@ final class ActionExecutor implements AgentAction.Executor {
         });
     }
 
-    @Override
-    public void leaveGroup(AgentAction.LeaveGroup action) {
+    private void leaveGroup() {
         switches.execute(() -> {
             try {
                 parts.replica().leaveGroup();
@@ -212,46 +199,22 @@ final class ActionExecutor implements AgentAction.Executor {
                 role, settings.brokerName(), masterEpoch, settings.address(), masterAddress));
     }
 
-    @Override
-    public void followHaAddress(AgentAction.FollowHaAddress action) {
-        parts.replica().followHaAddress(action.haAddress());
-    }
-
-    @Override
-    public void useSyncStateSet(AgentAction.UseSyncStateSet action) {
-        parts.replica().acknowledgeBy(action.acking(), action.counted(), action.withholds());
-    }
-
-    @Override
-    public void useAckRule(AgentAction.UseAckRule action) {
-        parts.replica().useAckRule(action.rule());
-    }
-
-    @Override
-    public void useGroupMinimum(AgentAction.UseGroupMinimum action) {
+    private void useGroupMinimum(AgentAction.UseGroupMinimum action) {
         parts.replica().useGroupMinimum(action.minimum());
         mailbox.accept(new AgentEvent.Woken());
     }
 
-    @Override
-    public void askPeer(AgentAction.AskPeer action) {
+    private void askPeer(AgentAction.AskPeer action) {
         // Later than half a lease, an answer could only come too late.
         parts.peers()
                 .ask(action, brokerId, Math.max(100, parts.config().settings().leaseMs() / 2));
     }
 
-    @Override
-    public void answerPeer(AgentAction.AnswerPeer action) {
-        parts.peers().answer(action);
-    }
-
-    @Override
-    public void probePort(AgentAction.ProbePort action) {
+    private void probePort(AgentAction.ProbePort action) {
         portProbe.probe(action.address(), state -> mailbox.accept(new AgentEvent.PortProbed(action.number(), state)));
     }
 
-    @Override
-    public void note(AgentAction.Note action) {
+    private void note(AgentAction.Note action) {
         String text = action.kind() + ": " + action.text();
         switch (action.kind()) {
             case PROBLEM, SWITCH_FAILED -> parts.listener().warn(text, null);
@@ -259,8 +222,7 @@ final class ActionExecutor implements AgentAction.Executor {
         }
     }
 
-    @Override
-    public void stopped(AgentAction.Stopped action) {
+    private void onStopped() {
         tell("none", 0, "");
         whenStopped.run();
     }

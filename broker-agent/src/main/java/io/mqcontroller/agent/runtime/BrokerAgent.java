@@ -1,6 +1,5 @@
 package io.mqcontroller.agent.runtime;
 
-import io.mqcontroller.agent.core.AgentAction;
 import io.mqcontroller.agent.core.AgentCore;
 import io.mqcontroller.agent.core.AgentEvent;
 import io.mqcontroller.agent.core.AgentKeys;
@@ -275,9 +274,7 @@ public final class BrokerAgent {
     }
 
     private void step(AgentEvent event) {
-        for (AgentAction action : core.step(clock.nowMs(), event)) {
-            action.executeWith(executor);
-        }
+        core.step(clock.nowMs(), event).forEach(executor::execute);
         status = core.status();
         members = core.members();
         replicas = core.replicas();

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /** Runs the real agent's core in a simulated broker, and carries out its actions. */
-final class AgentControl implements BrokerControl, AgentAction.Executor {
+final class AgentControl implements BrokerControl {
     private static final long LONG_AGO = Long.MIN_VALUE;
 
     private final SimBroker broker;
@@ -107,7 +107,7 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
         }
         for (AgentAction action : interference.step(agent, broker.nowMs(), event)) {
             simulation.note(broker.name, action);
-            action.executeWith(this);
+            execute(action);
         }
         stepping = false;
         if (agent.status().state() == AgentState.MASTER) {
@@ -118,6 +118,35 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
         }
         simulation.invariants().afterStep(broker, agent.status());
         wakeWhenDue();
+    }
+
+    private void execute(AgentAction action) {
+        switch (action) {
+            case AgentAction.Dial dial -> dial(dial);
+            case AgentAction.HangUp hangUp -> hangUp(hangUp);
+            case AgentAction.Ask ask -> ask(ask);
+            case AgentAction.StoreIdentity store -> storeIdentity(store);
+            case AgentAction.AllowWrites allow -> allowWrites(allow);
+            case AgentAction.Fence _ -> fence();
+            case AgentAction.Prepare prepare -> prepare(prepare);
+            case AgentAction.CancelPreparation _ -> simulation.count(Counter.PREPARATIONS_CANCELLED);
+            case AgentAction.PauseWrites pause -> pauseWrites(pause);
+            case AgentAction.ResumeWrites _ -> resumeWrites();
+            case AgentAction.BecomeMaster promotion -> becomeMaster(promotion);
+            case AgentAction.BecomeSlave demotion -> becomeSlave(demotion);
+            case AgentAction.LeaveGroup _ -> leaveGroup();
+            case AgentAction.FollowHaAddress follow -> followHaAddress(follow);
+            case AgentAction.UseSyncStateSet set -> useSyncStateSet(set);
+            case AgentAction.UseAckRule rule -> useAckRule(rule);
+            case AgentAction.UseGroupMinimum minimum -> useGroupMinimum(minimum);
+            case AgentAction.AskPeer question -> askPeer(question);
+            case AgentAction.AnswerPeer answer -> answerPeer(answer);
+            case AgentAction.ProbePort probe -> probePort(probe);
+            case AgentAction.Stopped _ -> broker.endSoon();
+            case AgentAction.AnnounceMaster _, AgentAction.Note _ -> {
+                // Simulated brokers do not forward, and a note is in the trace like every action.
+            }
+        }
     }
 
     private void wakeWhenDue() {
@@ -199,8 +228,7 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
         }
     }
 
-    @Override
-    public void dial(AgentAction.Dial action) {
+    private void dial(AgentAction.Dial action) {
         Session dialed = new Session(action.connection());
         SimController target = simulation.controller(action.address());
         SimNetwork.Link link =
@@ -208,16 +236,14 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
         connections.put(action.connection(), new Connection(link, target, dialed));
     }
 
-    @Override
-    public void hangUp(AgentAction.HangUp action) {
+    private void hangUp(AgentAction.HangUp action) {
         Connection ended = connections.remove(action.connection());
         if (ended != null) {
             ended.link.close(broker);
         }
     }
 
-    @Override
-    public void ask(AgentAction.Ask action) {
+    private void ask(AgentAction.Ask action) {
         Connection over = connections.get(action.connection());
         if (over == null) {
             throw new AssertionError("asks over a connection that is not there: " + action);
@@ -261,8 +287,7 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
 
     // ---- its peers
 
-    @Override
-    public void askPeer(AgentAction.AskPeer action) {
+    private void askPeer(AgentAction.AskPeer action) {
         SimBroker peer = simulation.broker(action.address());
         long master = broker.brokerId();
         int ofLife = broker.life();
@@ -298,16 +323,14 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
         step(new AgentEvent.PeerAsked(lastQuestion, 99, epoch, broker.brokerId(), leaseMs, AckRule.WEAKER));
     }
 
-    @Override
-    public void answerPeer(AgentAction.AnswerPeer action) {
+    private void answerPeer(AgentAction.AnswerPeer action) {
         if (action.confirmed()) {
             simulation.count(Counter.PEERS_CONFIRMED);
         }
         questions.remove(action.question()).accept(action.confirmed(), action.knownMasterEpoch());
     }
 
-    @Override
-    public void probePort(AgentAction.ProbePort action) {
+    private void probePort(AgentAction.ProbePort action) {
         simulation
                 .network()
                 .probePort(
@@ -318,8 +341,7 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
 
     // ---- its broker
 
-    @Override
-    public void storeIdentity(AgentAction.StoreIdentity action) {
+    private void storeIdentity(AgentAction.StoreIdentity action) {
         broker.after(broker.chance.between(100, 3_000), () -> {
             if (broker.chance.permille(simulation.isHealed() ? 0 : 50)) {
                 step(new AgentEvent.IdentityNotStored("disk full"));
@@ -330,21 +352,18 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
         });
     }
 
-    @Override
-    public void allowWrites(AgentAction.AllowWrites action) {
+    private void allowWrites(AgentAction.AllowWrites action) {
         permitEpoch = action.masterEpoch();
         permitUntilMs = action.untilMs();
     }
 
-    @Override
-    public void fence(AgentAction.Fence action) {
+    private void fence() {
         permitUntilMs = LONG_AGO;
         simulation.count(Counter.FENCED);
     }
 
     /** Under random faults some preparations fail, and some outlast every limit. A cancelled one still responds. */
-    @Override
-    public void prepare(AgentAction.Prepare action) {
+    private void prepare(AgentAction.Prepare action) {
         boolean troubled = !simulation.isHealed()
                 && simulation.plan().switchOverEveryMs() + simulation.plan().stopEveryMs() > 0
                 && broker.chance.permille(300);
@@ -356,19 +375,8 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
         });
     }
 
-    @Override
-    public void cancelPreparation(AgentAction.CancelPreparation action) {
-        simulation.count(Counter.PREPARATIONS_CANCELLED);
-    }
-
-    @Override
-    public void announceMaster(AgentAction.AnnounceMaster action) {
-        // Simulated brokers do not forward.
-    }
-
     /** A write that has looked before may come a little later. */
-    @Override
-    public void pauseWrites(AgentAction.PauseWrites action) {
+    private void pauseWrites(AgentAction.PauseWrites action) {
         simulation.count(Counter.WRITES_PAUSED);
         long pause = ++pauses;
         long lastWriteUs = broker.chance.between(1, 2_000);
@@ -379,30 +387,26 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
         });
     }
 
-    @Override
-    public void resumeWrites(AgentAction.ResumeWrites action) {
+    private void resumeWrites() {
         pauses++;
         paused = false;
     }
 
-    @Override
-    public void becomeMaster(AgentAction.BecomeMaster action) {
+    private void becomeMaster(AgentAction.BecomeMaster action) {
         simulation.invariants().onPromotionBegun(broker);
         broker.admission().onPromotion(broker.nowMs());
         broker.becomeMaster(
                 action.masterEpoch(), action.syncStateSet().members(), done -> switched(action.attempt(), done));
     }
 
-    @Override
-    public void becomeSlave(AgentAction.BecomeSlave action) {
+    private void becomeSlave(AgentAction.BecomeSlave action) {
         // A master without an agent does not tell its HA address: it is found out over the master's own.
         String from = simulation.broker(action.address()).hasAgent() ? action.haAddress() : action.address();
         broker.admission().onDemotion();
         broker.becomeSlave(action.masterEpoch(), from, done -> switched(action.attempt(), done));
     }
 
-    @Override
-    public void leaveGroup(AgentAction.LeaveGroup action) {
+    private void leaveGroup() {
         broker.admission().onDemotion();
         broker.leaveGroup();
     }
@@ -411,15 +415,13 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
         step(done ? new AgentEvent.SwitchDone(attempt) : new AgentEvent.SwitchFailed(attempt, "by the plan"));
     }
 
-    @Override
-    public void followHaAddress(AgentAction.FollowHaAddress action) {
+    private void followHaAddress(AgentAction.FollowHaAddress action) {
         if (broker.isSlave() && !action.haAddress().isEmpty()) {
             broker.replication().follow(action.haAddress());
         }
     }
 
-    @Override
-    public void useSyncStateSet(AgentAction.UseSyncStateSet action) {
+    private void useSyncStateSet(AgentAction.UseSyncStateSet action) {
         if (broker.isMaster() && action.masterEpoch() == broker.roleEpoch()) {
             broker.writes().withhold(action.withholds());
             broker.writes().acknowledgeBy(action.acking(), action.counted());
@@ -431,27 +433,15 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
         }
     }
 
-    @Override
-    public void useAckRule(AgentAction.UseAckRule action) {
+    private void useAckRule(AgentAction.UseAckRule action) {
         broker.writes().use(action.rule());
         broker.after(0, broker.writes()::acknowledge);
     }
 
-    @Override
-    public void useGroupMinimum(AgentAction.UseGroupMinimum action) {
+    private void useGroupMinimum(AgentAction.UseGroupMinimum action) {
         if (simulation.plan().minimumFollowsTheGroup()) {
             broker.setMinimum(action.minimum());
             broker.after(0, broker::onSlaves);
         }
-    }
-
-    @Override
-    public void note(AgentAction.Note action) {
-        // Is in the trace like every action.
-    }
-
-    @Override
-    public void stopped(AgentAction.Stopped action) {
-        broker.endSoon();
     }
 }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  *
  * <p>A switchover that meets an obstacle or a time limit is given up, and the master continues. A stop cannot be given up: it pauses
  * unprepared, or leaves the rest to {@link Shutdown}. It also waits for every connected member, because the master cannot take the
- * role back if its successor fails, and because an older leader elects any of them.
+ * role back if its successor fails.
  *
  * <table>
  * <caption>Phases</caption>
@@ -30,9 +30,6 @@ import java.util.stream.Stream;
  * </table>
  */
 final class HandOver implements AgentTask {
-    /** An older leader waits 5 s longer than writes may pause, and its order has waited for a heartbeat. */
-    private static final long DEFAULT_PREPARE_MS = 4_000;
-
     private static final long STOP_CHOOSE_MS = 500;
     private static final long STOP_PREPARE_MS = 3_000;
     private static final long STOP_PAUSE_MS = 1_000;
@@ -126,7 +123,7 @@ final class HandOver implements AgentTask {
         heartbeats.soon();
     }
 
-    /** @param chosen by the leader; empty if it is older, is silent, or finds no successor */
+    /** @param chosen by the leader; empty if it is silent, or finds no successor */
     void onSuccessorChosen(Optional<Long> chosen) {
         if (phase != Phase.CHOOSING) {
             return;
@@ -156,7 +153,7 @@ final class HandOver implements AgentTask {
             return;
         }
         phase = Phase.PREPARING;
-        deadlineMs = shared.nowMs + (order.prepareMs() > 0 ? order.prepareMs() : DEFAULT_PREPARE_MS);
+        deadlineMs = shared.nowMs + order.prepareMs();
         shared.actions.note(Kind.STATE, "prepares the switchover to replica " + order.to());
         shared.actions.add(new AgentAction.Prepare(
                 order.number(),

@@ -5,11 +5,6 @@ package io.mqcontroller.agent.core;
  *
  * @param number never given to another order of the group
  * @param limitMs how long writes may pause
- * @param prepareMs how long the preparation before the pause may take; 0: the leader does not say
+ * @param prepareMs how long the preparation before the pause may take
  */
-public record HandOverOrder(long number, long to, long limitMs, long maxLagBytes, long prepareMs) {
-    /** The order of an older leader. */
-    public HandOverOrder(long number, long to, long limitMs, long maxLagBytes) {
-        this(number, to, limitMs, maxLagBytes, 0);
-    }
-}
+public record HandOverOrder(long number, long to, long limitMs, long maxLagBytes, long prepareMs) {}

@@ -29,14 +29,6 @@ public record ReplicaView(
         sourceHosts = List.copyOf(sourceHosts);
     }
 
-    public ReplicaView(long brokerId, String address, String haAddress, boolean alive, boolean agent, String zone) {
-        this(brokerId, address, haAddress, alive, agent, zone, List.of(), PeerProfile.PLAIN);
-    }
-
-    public ReplicaView(long brokerId, String address, String haAddress, boolean alive, boolean agent) {
-        this(brokerId, address, haAddress, alive, agent, "");
-    }
-
     /** Whether the controllers have recorded this replica without the agent. One that they have not named yet may have it. */
     public static boolean isUnmodified(long brokerId, List<ReplicaView> replicas) {
         for (ReplicaView replica : replicas) {

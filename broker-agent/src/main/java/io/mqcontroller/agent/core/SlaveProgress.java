@@ -19,15 +19,4 @@ public record SlaveProgress(
         boolean learner,
         boolean hasTables,
         long messagesBehind,
-        long metadataLagMs) {
-    /** The progress on a broker whose clients never wait for metadata. */
-    public SlaveProgress(
-            long brokerId, boolean connected, long ackOffset, boolean learner, boolean hasTables, long messagesBehind) {
-        this(brokerId, connected, ackOffset, learner, hasTables, messagesBehind, 0);
-    }
-
-    /** The progress on a broker that keeps nothing beside its log, and does not count messages. */
-    public SlaveProgress(long brokerId, boolean connected, long ackOffset, boolean learner) {
-        this(brokerId, connected, ackOffset, learner, true, -1);
-    }
-}
+        long metadataLagMs) {}

@@ -9,9 +9,6 @@ import io.mqcontroller.agent.core.SlaveProgress;
 import io.mqcontroller.agent.core.Unfitness;
 import io.mqcontroller.agent.core.Unfitness.Code;
 import io.mqcontroller.agent.core.comparison.ComparisonOrder;
-import io.mqcontroller.agent.core.comparison.LogComparison;
-import io.mqcontroller.agent.core.health.HealthReport;
-import io.mqcontroller.agent.core.health.WorkProgress;
 import io.mqcontroller.agent.core.ledger.Standing;
 import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.rocketmq.comparison.LogComparer;
@@ -40,14 +37,13 @@ import io.mqcontroller.agent.runtime.WorkMonitor;
 import io.mqcontroller.agent.spi.BrokerReplica;
 import io.mqcontroller.agent.spi.Durability;
 import io.mqcontroller.agent.spi.LastWriter;
-import io.mqcontroller.agent.spi.LogExtent;
 import io.mqcontroller.agent.spi.LogPosition;
 import io.mqcontroller.agent.spi.MasterRole;
+import io.mqcontroller.agent.spi.ReplicaDescription;
 import io.mqcontroller.agent.spi.SlaveRole;
 import io.mqcontroller.agent.spi.StoreCondition;
 import io.mqcontroller.agent.tables.SharedLedger;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -89,9 +85,9 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     private final Supplier<Map<String, String>> clientSettings;
     private final CertificateRenewal certificates;
     private final UnfitNotice unfitNotice = new UnfitNotice(System.out::println);
-    private final Optional<BrokerRelease> release = Optional.of(new BrokerRelease(
+    private final BrokerRelease release = new BrokerRelease(
             RocketMqRelease.running().toString(),
-            RocketMqRelease.running().warning().orElse("")));
+            RocketMqRelease.running().warning().orElse(""));
 
     private volatile Optional<LastWriter> lastWriter = Optional.empty();
 
@@ -177,24 +173,12 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         return slaves;
     }
 
-    @Override
-    public List<Long> connectedSlaves() {
-        return roles.leading() == null
-                ? List.of()
-                : replicating().stream().map(AutoSwitchHAConnection::getSlaveId).toList();
-    }
-
     /** Before TRANSFER a slave has not truncated its log to this one. */
     private List<AutoSwitchHAConnection> replicating() {
         return replication.getConnectionList().stream()
                 .map(AutoSwitchHAConnection.class::cast)
                 .filter(slave -> slave.getSlaveId() > 0 && slave.getCurrentState() == HAConnectionState.TRANSFER)
                 .toList();
-    }
-
-    @Override
-    public List<WorkProgress> work() {
-        return work.progress();
     }
 
     /** Counts messages, but not at each call: slaves confirm much more often than their progress is asked for. */
@@ -293,16 +277,6 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     }
 
     @Override
-    public void acknowledgeBy(SortedSet<Long> members) {
-        acknowledgeBy(members, members.size());
-    }
-
-    @Override
-    public void acknowledgeBy(SortedSet<Long> members, int recorded) {
-        acknowledgeBy(members, recorded, false);
-    }
-
-    @Override
     public void acknowledgeBy(SortedSet<Long> members, int recorded, boolean withholds) {
         CommitRule rule = replication.ruleFor(members, recorded).withholding(withholds);
         forwarding.admission().onSyncStateSet(rule.hasMinimum());
@@ -321,11 +295,6 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     }
 
     @Override
-    public boolean staysElectable() {
-        return store.isSyncDiskFlush() && comparer.flatMap(LogComparer::damage).isEmpty();
-    }
-
-    @Override
     public AckRule wantedAckRule() {
         return storeConfig.wantsAllInSync() || replication.ackWatermark().claimsAllAck()
                 ? AckRule.ALL_IN_SYNC
@@ -340,11 +309,6 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     @Override
     public void useGroupMinimum(int minimum) {
         storeConfig.useGroupMinimum(minimum);
-    }
-
-    @Override
-    public Optional<String> probe() {
-        return probeFitness().map(Unfitness::text);
     }
 
     @Override
@@ -380,21 +344,6 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     }
 
     @Override
-    public Optional<LogComparison> logComparison() {
-        return comparer.map(LogComparer::report);
-    }
-
-    @Override
-    public boolean supportsKeptMembers() {
-        return true;
-    }
-
-    @Override
-    public Optional<LogExtent> logExtent() {
-        return Optional.of(extent.extent());
-    }
-
-    @Override
     public void findLastWriter(String ownAddress) throws IOException {
         if (replication.newestEpoch().isEmpty()) {
             lastWriter = LastWriterSearch.in(store, ownAddress);
@@ -402,48 +351,38 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     }
 
     @Override
-    public Optional<LastWriter> lastWriter() {
-        return lastWriter;
+    public StoreCondition storeCondition() {
+        return health.condition();
     }
 
     @Override
-    public Optional<StoreCondition> storeCondition() {
-        return Optional.of(health.condition());
+    public Durability durability() {
+        return durability.get();
     }
 
     @Override
-    public String peerTokenDigest() {
-        return PeerToken.OWN_DIGEST;
+    public ReplicaDescription describe() {
+        return new ReplicaDescription(
+                release,
+                durability(),
+                clientSettings.get(),
+                PeerToken.OWN_DIGEST,
+                certificates.expiry(),
+                storeCondition(),
+                extent.extent(),
+                store.isSyncDiskFlush() && comparer.flatMap(LogComparer::damage).isEmpty(),
+                lastWriter,
+                comparer.map(LogComparer::report),
+                replication.cutOff(),
+                monitor.report(),
+                work.progress(),
+                connectedSlaves());
     }
 
-    @Override
-    public Optional<HealthReport> health() {
-        return monitor.report();
-    }
-
-    @Override
-    public Optional<BrokerRelease> release() {
-        return release;
-    }
-
-    @Override
-    public Optional<Instant> certificateExpiry() {
-        return certificates.expiry();
-    }
-
-    @Override
-    public Optional<Durability> durability() {
-        return Optional.of(durability.get());
-    }
-
-    @Override
-    public Map<String, String> clientSettings() {
-        return clientSettings.get();
-    }
-
-    @Override
-    public Optional<String> cutOff() {
-        return replication.cutOff();
+    private List<Long> connectedSlaves() {
+        return roles.leading() == null
+                ? List.of()
+                : replicating().stream().map(AutoSwitchHAConnection::getSlaveId).toList();
     }
 
     @Override

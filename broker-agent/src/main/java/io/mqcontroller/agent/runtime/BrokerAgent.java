@@ -14,7 +14,6 @@ import io.mqcontroller.agent.jobs.JobScope;
 import io.mqcontroller.agent.jobs.OwnThread;
 import io.mqcontroller.agent.spi.AgentListener;
 import io.mqcontroller.agent.spi.BrokerReplica;
-import io.mqcontroller.agent.spi.Durability;
 import io.mqcontroller.agent.spi.LogPosition;
 import io.mqcontroller.agent.spi.WritePermit;
 import java.io.IOException;
@@ -73,21 +72,6 @@ public final class BrokerAgent {
             BrokerReplica replica,
             WritePermit permit,
             Supplier<String> controllerAddr,
-            AgentListener listener) {
-        this(config, replica, permit, controllerAddr, ControllerAccess.PLAIN, listener);
-    }
-
-    /**
-     * An agent that connects to controllers as its broker does to others.
-     *
-     * @param permit the permit that the broker asks
-     * @param controllerAddr the value of this key now, for it may be changed while the broker runs
-     */
-    public BrokerAgent(
-            AgentConfig config,
-            BrokerReplica replica,
-            WritePermit permit,
-            Supplier<String> controllerAddr,
             ControllerAccess access,
             AgentListener listener) {
         this(config, replica, permit, controllerAddr, access, JobKind.RESOLVE_CONTROLLERS.periodMs(), listener);
@@ -107,7 +91,7 @@ public final class BrokerAgent {
         this.permit = permit;
         this.listener = listener;
         core = new AgentCore(config.settings());
-        ControllerCodec codec = new ControllerCodec(config, replica);
+        ControllerCodec codec = new ControllerCodec(config, replica::describe);
         peers = new PeerQuestions(codec.group(), replica, this::tell);
         probe = new StoreProbe(replica);
         controllers = new Controllers(controllerAddr, config.get(AgentKeys.LOOK_UP_CONTROLLERS));
@@ -291,7 +275,7 @@ public final class BrokerAgent {
                 position.confirmOffset(),
                 position.epochStartOffset(),
                 replica.wantedAckRule(),
-                replica.durability().map(Durability::minInSyncReplicas).orElse(1),
+                replica.durability().minInSyncReplicas(),
                 probe.unfit(),
                 slaves,
                 replica.switchProgress(),

@@ -16,9 +16,8 @@ import io.mqcontroller.agent.core.health.ClientCensus;
 import io.mqcontroller.agent.core.health.HealthReport;
 import io.mqcontroller.agent.core.health.SendTally;
 import io.mqcontroller.agent.core.health.WorkProgress;
-import io.mqcontroller.agent.spi.BrokerReplica;
 import io.mqcontroller.agent.spi.Durability;
-import io.mqcontroller.agent.spi.StoreCondition;
+import io.mqcontroller.agent.spi.ReplicaDescription;
 import io.mqcontroller.proto.config.PeerProfile;
 import io.mqcontroller.proto.config.ReplicationTlsMode;
 import io.mqcontroller.proto.controller.AgentRole;
@@ -57,6 +56,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Converts the core's values to messages of {@code controller.proto} and back. */
 public final class ControllerCodec {
@@ -74,13 +74,12 @@ public final class ControllerCodec {
     private final String zone;
     private final String leaseMode;
     private final List<String> clientFailover;
-    private final BrokerReplica replica;
+    private final Supplier<ReplicaDescription> descriptions;
 
-    /** @param replica tells about its log */
-    ControllerCodec(AgentConfig config, BrokerReplica replica) {
+    ControllerCodec(AgentConfig config, Supplier<ReplicaDescription> descriptions) {
         AgentSettings settings = config.settings();
         clientFailover = clientFailover(config);
-        this.replica = replica;
+        this.descriptions = descriptions;
         this.zone = config.textOrEmpty(AgentKeys.ZONE);
         leaseMode = settings.leaseMode().name().toLowerCase(Locale.ROOT);
         group = GroupName.newBuilder()
@@ -159,6 +158,7 @@ public final class ControllerCodec {
     }
 
     private HeartbeatRequest heartbeat(ControllerRequest.Heartbeat heartbeat) {
+        ReplicaDescription replica = descriptions.get();
         AgentStatus.Builder status = AgentStatus.newBuilder()
                 .setLeaseRemainingMs(heartbeat.status().leaseRemainingMs())
                 .setFencings(heartbeat.status().fencings())
@@ -166,25 +166,22 @@ public final class ControllerCodec {
                 .setZone(zone);
         heartbeat.status().slaves().forEach(slave -> status.addSlaves(status(slave)));
         replica.logComparison().ifPresent(comparison -> status.setLogComparison(message(comparison)));
-        replica.durability()
-                .ifPresent(settings ->
-                        status.setDurability(durability(settings).putAllClientSettings(replica.clientSettings())));
+        status.setDurability(durability(replica.durability()).putAllClientSettings(replica.clientSettings()));
         replica.certificateExpiry().ifPresent(end -> status.setCertificateExpiryMs(end.toEpochMilli()));
         replica.cutOff().ifPresent(status::setCutOff);
         status.addAllWork(messages(replica.work())).addAllConnectedSlaves(replica.connectedSlaves());
         replica.health().ifPresent(health -> status.setHealth(message(health)));
-        StoreCondition store = replica.storeCondition().orElse(StoreCondition.HEALTHY);
         // The probe that would update the condition hangs with the disk.
         String rejection = heartbeat
                 .unfit()
                 .filter(unfit -> unfit.code() == Unfitness.Code.STORE_HUNG)
                 .map(Unfitness::text)
-                .or(store::rejection)
+                .or(replica.store()::rejection)
                 .orElse("");
-        status.setStoreRejection(truncated(rejection)).setDiskNearlyFull(store.diskNearlyFull());
-        replica.release()
-                .ifPresent(release -> status.setBrokerVersion(truncated(release.version()))
-                        .setBrokerVersionWarning(truncated(release.warning())));
+        status.setStoreRejection(truncated(rejection))
+                .setDiskNearlyFull(replica.store().diskNearlyFull())
+                .setBrokerVersion(truncated(replica.release().version()))
+                .setBrokerVersionWarning(truncated(replica.release().warning()));
         KnownState.Builder known = known(heartbeat.known()).setWritesBlocked(heartbeat.writesBlocked());
         heartbeat.electable().ifPresent(offer -> known.setElectable(message(offer)));
         return HeartbeatRequest.newBuilder()
@@ -220,7 +217,7 @@ public final class ControllerCodec {
                 .setRegisteredMs(heartbeat.registeredMs())
                 .setMasterGone(heartbeat.masterGone())
                 .setKnown(known)
-                .setCandidacy(candidacy(heartbeat.address()))
+                .setCandidacy(candidacy(replica, heartbeat.address()))
                 .build();
     }
 
@@ -374,21 +371,17 @@ public final class ControllerCodec {
                 .build();
     }
 
-    private Candidacy.Builder candidacy(String ownAddress) {
+    private static Candidacy.Builder candidacy(ReplicaDescription replica, String ownAddress) {
         // A master that needs no slave accepts writes sooner if it begins alone.
-        boolean needsSlaves = replica.durability()
-                .filter(settings -> settings.allAck() && settings.minInSyncReplicas() > 1)
-                .isPresent();
+        boolean needsSlaves = replica.durability().allAck() && replica.durability().minInSyncReplicas() > 1;
         Candidacy.Builder candidacy = Candidacy.newBuilder()
                 .setAwaitsLease(true)
                 .setStaysElectable(replica.staysElectable())
-                .setKeepsMembers(needsSlaves && replica.supportsKeptMembers());
-        replica.logExtent()
-                .ifPresent(log -> candidacy
-                        .setMinOffset(log.minOffset())
-                        .setDurableOffset(log.durableOffset())
-                        .setBacklogOffset(log.backlogOffset())
-                        .setTailKept(log.tailKept()));
+                .setKeepsMembers(needsSlaves)
+                .setMinOffset(replica.log().minOffset())
+                .setDurableOffset(replica.log().durableOffset())
+                .setBacklogOffset(replica.log().backlogOffset())
+                .setTailKept(replica.log().tailKept());
         // The controllers know this broker by its registered address, which may be a name.
         replica.lastWriter()
                 .ifPresent(writer -> candidacy.setLastWriter(writer.isThisBroker() ? ownAddress : writer.address()));

@@ -3,7 +3,6 @@ package io.mqcontroller.agent.runtime;
 import io.mqcontroller.agent.core.Unfitness;
 import io.mqcontroller.agent.core.Unfitness.Code;
 import io.mqcontroller.agent.spi.BrokerReplica;
-import io.mqcontroller.agent.spi.StoreCondition;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -61,7 +60,7 @@ final class StoreProbe implements Runnable {
         Optional<Unfitness> before = unfit;
         if (!master) {
             generation++;
-            unfit = replica.storeCondition().flatMap(StoreCondition::rejection).flatMap(Code.STORE_FAILING::because);
+            unfit = replica.storeCondition().rejection().flatMap(Code.STORE_FAILING::because);
         }
         master |= finished;
         return !unfit.equals(before);

@@ -1,33 +1,27 @@
 package io.mqcontroller.agent.spi;
 
 import io.mqcontroller.agent.core.AckRule;
-import io.mqcontroller.agent.core.BrokerRelease;
 import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.LostCall;
 import io.mqcontroller.agent.core.SlaveProgress;
 import io.mqcontroller.agent.core.Unfitness;
 import io.mqcontroller.agent.core.comparison.ComparisonOrder;
-import io.mqcontroller.agent.core.comparison.LogComparison;
-import io.mqcontroller.agent.core.health.HealthReport;
-import io.mqcontroller.agent.core.health.WorkProgress;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A replica of a broker group, as its agent controls it. A broker implements this interface to host the agent.
+ * Lets the agent's runtime control its broker without knowing RocketMQ, so that tests can run it with a broker in memory.
  *
  * <p>Besides these methods the broker keeps one promise: it asks the {@link WritePermit} before it takes a write and
  * before it acknowledges one.
  *
- * <p>Threads: {@link #becomeMaster}, {@link #becomeSlave}, {@link #awaitWritesEnd} and {@link #probe} come from the
- * agent's switch thread, one call at a time, and may block. All other methods come from the agent's own thread and must
- * return within milliseconds: while they run, no lease is renewed.
+ * <p>Threads: {@link #becomeMaster}, {@link #becomeSlave}, {@link #awaitWritesEnd} and {@link #leaveGroup} come from the
+ * agent's switch thread, one call at a time, and may block. Unless its comment says otherwise, any other method comes from the
+ * agent's own thread and must return within milliseconds: while it runs, no lease is renewed.
  */
 public interface BrokerReplica {
     /** How far the log reaches. Called for each heartbeat. */
@@ -66,45 +60,21 @@ public interface BrokerReplica {
      *
      * @throws Exception if it may still replicate; the agent logs that an operator must stop the broker
      */
-    default void leaveGroup() throws Exception {
-        throw new UnsupportedOperationException("this broker cannot end its role while it runs");
-    }
+    void leaveGroup() throws Exception;
 
     /**
      * From the return on, a write is acknowledged only when all these members hold it (if the ack rule is "all in
      * sync"), or counts them for the least number of replicas that it wants. While a change of the SyncStateSet is
      * under way it is the union of the old and the new set.
-     */
-    void acknowledgeBy(SortedSet<Long> members);
-
-    /**
-     * The same for a broker that applies a {@link CommitRule}.
      *
-     * @param recorded how many of the members the controllers have confirmed
-     */
-    default void acknowledgeBy(SortedSet<Long> members, int recorded) {
-        acknowledgeBy(members);
-    }
-
-    /**
-     * The same for a broker that {@link #mayWithhold}.
-     *
+     * @param recorded how many of the members the controllers have confirmed; see {@link CommitRule}
      * @param withholds a replica outside the set may be electable. From the return on, the broker acknowledges no write, confirms no
      *     change of its metadata, and lets consumers read no further message
      */
-    default void acknowledgeBy(SortedSet<Long> members, int recorded, boolean withholds) {
-        acknowledgeBy(members, recorded);
-    }
+    void acknowledgeBy(SortedSet<Long> members, int recorded, boolean withholds);
 
     /** Whether this master can withhold now. If not, the agent has the controllers drop the former members, which ends the withholding. */
-    default boolean mayWithhold() {
-        return false;
-    }
-
-    /** Whether this replica may stay electable outside the SyncStateSet: it syncs what it confirms, and is consistent. From any thread. */
-    default boolean staysElectable() {
-        return false;
-    }
+    boolean mayWithhold();
 
     /**
      * Begins to prepare a switchover or a graceful stop while this master still writes, for example by connecting to the successor.
@@ -112,32 +82,23 @@ public interface BrokerReplica {
      *
      * @return completes when the broker is ready; a failure rejects a switchover. The agent cancels it when it stops waiting
      */
-    default CompletableFuture<Void> prepareHandOver(String successorAddress) {
-        return CompletableFuture.completedFuture(null);
-    }
+    CompletableFuture<Void> prepareHandOver(String successorAddress);
 
     /**
      * Stores and replicates what is buffered, after {@link #prepareHandOver}, so that little is left for {@link #awaitWritesEnd}. Writes
      * continue until the successor {@linkplain SlaveProgress#hasTables has that state}. From the agent's switch thread; may block.
      */
-    default void flushBeforePause() {
-        // A broker that buffers nothing.
-    }
+    void flushBeforePause();
 
     /** Tells the address of a newly elected master, which may be this broker. Precedes the role switch, and also comes during a stop. */
-    default void onMasterKnown(String address) {
-        // A broker that forwards nothing.
-    }
+    void onMasterKnown(String address);
 
     /** Takes calls that the previous master had open when it exited. Any thread; must not block. */
-    default void answerLostCalls(List<LostCall> calls) {
-        // Their clients wait for their timeouts.
-    }
+    void answerLostCalls(List<LostCall> calls);
 
     /**
      * The permit is about to be paused for some hundred milliseconds, and then given again, here or to another replica:
-     * what clients send until then should be kept and passed on to the replica that is master then, not refused. Doing
-     * nothing is safe.
+     * what clients send until then should be kept and passed on to the replica that is master then, not refused.
      */
     void keepSends();
 
@@ -168,20 +129,10 @@ public interface BrokerReplica {
      * Sets the {@code minInSyncReplicas} that applies unless the broker has a value of its own. From the return on the broker enforces
      * the result, and reports it in its {@link #durability}.
      */
-    default void useGroupMinimum(int minimum) {
-        // A broker whose minimum is always configured.
-    }
+    void useGroupMinimum(int minimum);
 
-    /**
-     * Tries whether the store takes writes. Returns the reason if it doesn't, or another reason why this replica should
-     * not be master.
-     */
-    Optional<String> probe();
-
-    /** The same with a code for the reason. The agent calls only this method, on the thread that is named for {@link #probe}. */
-    default Optional<Unfitness> probeFitness() {
-        return probe().flatMap(Unfitness.Code.OTHER::because);
-    }
+    /** Tries whether the store takes writes, and returns why this replica should not be master. From a job; may block. */
+    Optional<Unfitness> probeFitness();
 
     /**
      * Asks another replica's agent over the broker's own port for clients.
@@ -194,106 +145,23 @@ public interface BrokerReplica {
      * A number that rises while a role switch works through a backlog. A switch counts as hung when it has not risen for 30 s. From any
      * thread, and without touching the disk.
      */
-    default long switchProgress() {
-        return 0;
-    }
+    long switchProgress();
 
     /** The offset below which no write waits for this broker's own disk. From any thread, and without touching the disk. */
-    default long syncedOffset() {
-        return Long.MAX_VALUE;
-    }
+    long syncedOffset();
 
-    /**
-     * Whether {@link #becomeMaster} can take a SyncStateSet with slaves that have not connected yet. They may lack the end of the log, so
-     * consumers must not read it before the first permit. From any thread.
-     */
-    default boolean supportsKeptMembers() {
-        return false;
-    }
+    /** Finds {@link ReplicaDescription#lastWriter}. Called once, before the first heartbeat and on the thread that starts the agent; may block. */
+    void findLastWriter(String ownAddress) throws IOException;
 
-    /** Which part of the log the replica holds; empty if unknown. Called for each heartbeat, from any thread. */
-    default Optional<LogExtent> logExtent() {
-        return Optional.empty();
-    }
+    /** From any thread, and without touching the disk. */
+    StoreCondition storeCondition();
 
-    /** Finds the {@link #lastWriter}. Called once, before the first heartbeat and on the thread that starts the agent; may block. */
-    default void findLastWriter(String ownAddress) throws IOException {
-        // A broker that has no log from before controller mode.
-    }
+    /** From any thread. */
+    Durability durability();
 
-    /** Empty if the broker started with an empty log, or with one that has epochs. From any thread, and without touching the disk. */
-    default Optional<LastWriter> lastWriter() {
-        return Optional.empty();
-    }
+    /** Called for each heartbeat. */
+    ReplicaDescription describe();
 
-    /** Whether the store would accept a send; empty if unknown. From any thread, and without touching the disk. */
-    default Optional<StoreCondition> storeCondition() {
-        return Optional.empty();
-    }
-
-    /** The hash of the token by which other agents recognize this broker's requests; empty if it sends none. From any thread. */
-    default String peerTokenDigest() {
-        return "";
-    }
-
-    /** What the broker measures of its sends, its disk and its peers; empty if unknown. From any thread, and without blocking. */
-    default Optional<HealthReport> health() {
-        return Optional.empty();
-    }
-
-    /** The broker's long steps that are under way, for operators. From any thread, and without blocking. */
-    default List<WorkProgress> work() {
-        return List.of();
-    }
-
-    /**
-     * The slaves that replicate this master's log, for operators. That includes those which {@link #slaves} omits because they may not join
-     * the SyncStateSet yet. From any thread, and without blocking.
-     */
-    default List<Long> connectedSlaves() {
-        return List.of();
-    }
-
-    /** The broker's release, for {@code mqctl features} and {@code mqctl doctor}; empty if unknown. From any thread. */
-    default Optional<BrokerRelease> release() {
-        return Optional.empty();
-    }
-
-    /** When the broker's TLS certificate expires; empty if it has none. From any thread. */
-    default Optional<Instant> certificateExpiry() {
-        return Optional.empty();
-    }
-
-    /** The settings from which the controllers derive what the group survives; empty if unknown. From any thread. */
-    default Optional<Durability> durability() {
-        return Optional.empty();
-    }
-
-    /**
-     * The settings that change what clients get, in the form of {@link io.mqcontroller.proto.config.ClientSettings#changed}; empty if they
-     * are not known. Called on the agent's thread, and must not block.
-     */
-    default Map<String, String> clientSettings() {
-        return Map.of();
-    }
-
-    /** The results of comparing the replica's log with its master's; empty: it is never compared. From any thread. */
-    default Optional<LogComparison> logComparison() {
-        return Optional.empty();
-    }
-
-    /**
-     * For people: what was cut off the log because the master did not have it, and where it is kept. From any thread.
-     */
-    default Optional<String> cutOff() {
-        return Optional.empty();
-    }
-
-    /**
-     * Compares the log now. The same order comes again until {@link #logComparison} says that it is carried out. From
-     * any thread.
-     */
-    default void compareLog(ComparisonOrder order) {
-        // A replica that never compares its log.
-    }
+    /** Compares the log now. The same order comes again until {@link ReplicaDescription#logComparison} has its number. From any thread. */
+    void compareLog(ComparisonOrder order);
 }

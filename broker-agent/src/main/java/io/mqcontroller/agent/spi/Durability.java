@@ -20,28 +20,4 @@ public record Durability(
         boolean resendTruncated,
         boolean aclEnabled,
         List<String> warnings,
-        List<String> unreplicatedFeatures) {
-    /** The settings of a broker that replicates all its state. */
-    public Durability(
-            boolean allAck,
-            boolean syncFlush,
-            int minInSyncReplicas,
-            int inSyncReplicas,
-            boolean cleanForcibly,
-            int fileReservedHours,
-            boolean resendTruncated,
-            boolean aclEnabled,
-            List<String> warnings) {
-        this(
-                allAck,
-                syncFlush,
-                minInSyncReplicas,
-                inSyncReplicas,
-                cleanForcibly,
-                fileReservedHours,
-                resendTruncated,
-                aclEnabled,
-                warnings,
-                List.of());
-    }
-}
+        List<String> unreplicatedFeatures) {}

@@ -205,7 +205,7 @@ final class AgentHarness {
     static GroupView view(long master, int masterEpoch, int setEpoch, boolean agents, long... set) {
         List<ReplicaView> replicas = new ArrayList<>();
         for (long id = 1; id <= 3; id++) {
-            replicas.add(new ReplicaView(id, "b" + id + ":10911", "b" + id + ":10912", true, agents || id == 1));
+            replicas.add(ReplicaViews.of(id, "b" + id + ":10911", "b" + id + ":10912", true, agents || id == 1));
         }
         return new GroupView(
                 master,
@@ -247,11 +247,11 @@ final class AgentHarness {
     }
 
     static SlaveProgress slave(long id, long ackOffset) {
-        return new SlaveProgress(id, true, ackOffset, false);
+        return new SlaveProgress(id, true, ackOffset, false, true, -1, 0);
     }
 
     static SlaveProgress gone(long id) {
-        return new SlaveProgress(id, false, -1, false);
+        return new SlaveProgress(id, false, -1, false, true, -1, 0);
     }
 
     static SortedSet<Long> ids(long... ids) {

@@ -106,7 +106,7 @@ class EvictionsTest {
                 5,
                 view.syncStateSet(),
                 view.replicas().stream()
-                        .map(one -> new ReplicaView(
+                        .map(one -> ReplicaViews.of(
                                 one.brokerId(), one.address(), one.haAddress(), one.brokerId() == 1, true))
                         .toList()));
         assertEquals(ids(1, 2), write(3_000, 2), "it still confirms");
@@ -218,7 +218,7 @@ class EvictionsTest {
         agent.slaves = List.of();
         GroupView view = view(1, 5, 8, 1, 2, 3);
         List<ReplicaView> replicas = view.replicas().stream()
-                .map(one -> new ReplicaView(one.brokerId(), one.address(), one.haAddress(), one.brokerId() == 1, true))
+                .map(one -> ReplicaViews.of(one.brokerId(), one.address(), one.haAddress(), one.brokerId() == 1, true))
                 .toList();
         agent.tick()
                 .answer(ControllerRequest.GetGroup.class, group(new GroupView(1, 5, view.syncStateSet(), replicas)));
@@ -305,7 +305,7 @@ class EvictionsTest {
     private void place(String layout) {
         List<Long> all = LongStream.rangeClosed(1, layout.length()).boxed().toList();
         List<ReplicaView> replicas = all.stream()
-                .map(id -> new ReplicaView(
+                .map(id -> ReplicaViews.of(
                         id,
                         "b" + id + ":10911",
                         "",

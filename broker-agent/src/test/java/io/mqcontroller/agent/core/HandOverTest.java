@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** A master's role goes to one other replica that has everything, or stays. */
 class HandOverTest {
-    private static final HandOverOrder ORDER = new HandOverOrder(9, 2, 300, 50);
+    private static final HandOverOrder ORDER = new HandOverOrder(9, 2, 300, 50, 4_000);
 
     private final AgentHarness agent = new AgentHarness();
 
@@ -94,7 +94,7 @@ class HandOverTest {
         failedWith("NOT_EQUAL");
         order(ORDER);
         assertFalse(agent.did(AgentAction.Prepare.class), "an order is carried out once");
-        order(new HandOverOrder(10, 2, 300, 50)).prepared();
+        order(new HandOverOrder(10, 2, 300, 50, 4_000)).prepared();
         assertTrue(agent.did(AgentAction.PauseWrites.class));
     }
 
@@ -102,7 +102,7 @@ class HandOverTest {
     void whoHasTheLogButNotTheOffsetsOfConsumersIsWaitedFor() {
         agent.master(1, 2, 3).lease(2_000);
         ordered(ORDER, 100);
-        agent.slaves = List.of(new SlaveProgress(2, true, 100, false, false, -1), slave(3, 100));
+        agent.slaves = List.of(new SlaveProgress(2, true, 100, false, false, -1, 0), slave(3, 100));
         paused();
         agent.pass(100).is(AgentState.MASTER);
         agent.slaves = List.of(slave(2, 100), slave(3, 100));
@@ -113,7 +113,7 @@ class HandOverTest {
     void masterGoesOnWhenTheOffsetsOfConsumersDoNotArriveInTime() {
         agent.master(1, 2, 3).lease(2_000);
         ordered(ORDER, 100);
-        agent.slaves = List.of(new SlaveProgress(2, true, 100, false, false, -1), slave(3, 100));
+        agent.slaves = List.of(new SlaveProgress(2, true, 100, false, false, -1, 0), slave(3, 100));
         paused();
         agent.pass(300);
         assertTrue(agent.did(AgentAction.ResumeWrites.class));
@@ -230,7 +230,7 @@ class HandOverTest {
     }
 
     @Test
-    void slowPreparationIsRejectedBeforeAnOlderLeaderGivesUp() {
+    void slowPreparationIsRejectedAtTheLimitOfTheOrder() {
         preparing(ORDER).pass(4_000);
         rejectedWithoutAPause("NOT_PREPARED");
         assertFalse(agent.on(new AgentEvent.Prepared(9, "")).tick().did(AgentAction.PauseWrites.class));
@@ -238,7 +238,7 @@ class HandOverTest {
 
     @Test
     void writesDoNotPauseForATargetThatLacksTheMetadata() {
-        preparing(ORDER).slaves = List.of(new SlaveProgress(2, true, 100, false, false, -1), slave(3, 100));
+        preparing(ORDER).slaves = List.of(new SlaveProgress(2, true, 100, false, false, -1, 0), slave(3, 100));
         agent.prepared().pass(4_000);
         rejectedWithoutAPause("NOT_PREPARED");
     }

@@ -73,8 +73,8 @@ class KeptMembersTest {
                 5,
                 SyncStateSet.of(8, ids(1, 2)),
                 List.of(
-                        new ReplicaView(1, "b1:10911", "", true, true),
-                        new ReplicaView(2, "b2:10911", "", false, true))));
+                        ReplicaViews.of(1, "b1:10911", "", true, true),
+                        ReplicaViews.of(2, "b2:10911", "", false, true))));
 
         assertEquals(ids(1), agent.tick().request(AlterSyncStateSet.class).newSet());
     }

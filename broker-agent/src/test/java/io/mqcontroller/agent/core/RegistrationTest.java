@@ -167,7 +167,7 @@ class RegistrationTest {
     void roleThatIsRecordedForAnotherAddressIsNeverTaken() {
         agent.registered(view(2, 5, 8, 1, 2)).done().promiseOver().heartbeat();
         GroupView elsewhere = new GroupView(
-                1, 6, SyncStateSet.of(9, List.of(1L)), List.of(new ReplicaView(1, "copy:10911", "", true, true)));
+                1, 6, SyncStateSet.of(9, List.of(1L)), List.of(ReplicaViews.of(1, "copy:10911", "", true, true)));
         agent.answer(ControllerRequest.Heartbeat.class, granted(elsewhere, 2_000));
         assertFalse(agent.did(AgentAction.BecomeMaster.class));
         agent.answer(ControllerRequest.Register.class, group(view(1, 6, 9, 1)));

@@ -44,7 +44,7 @@ class RoleSwitchTest {
     @Test
     void haAddressThatComesLaterIsFollowed() {
         GroupView without = new GroupView(
-                2, 5, SyncStateSet.of(8, List.of(2L)), List.of(new ReplicaView(2, "b2:10911", "", true, true)));
+                2, 5, SyncStateSet.of(8, List.of(2L)), List.of(ReplicaViews.of(2, "b2:10911", "", true, true)));
         agent.registered(without).done();
         assertFalse(agent.did(AgentAction.FollowHaAddress.class));
         agent.push(view(2, 5, 8, 2));

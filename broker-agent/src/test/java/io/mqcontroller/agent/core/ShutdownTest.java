@@ -18,13 +18,13 @@ class ShutdownTest {
         return agent.on(new AgentEvent.StopRequested());
     }
 
-    /** Stops the master of three replicas. The leader chooses this successor; 0: it is older, and chooses none. */
+    /** Stops the master of three replicas. The leader chooses this successor; 0: it chooses none. */
     private AgentHarness stopFor(long successor) {
         agent.grantsMs = 2_000;
         agent.master(1, 2, 3).lease(2_000);
         assertTrue(stop().request(ControllerRequest.Heartbeat.class).handOver().seeksSuccessor());
         Optional<HandOverOrder> order =
-                successor == 0 ? Optional.empty() : Optional.of(new HandOverOrder(0, successor, 0, 0));
+                successor == 0 ? Optional.empty() : Optional.of(new HandOverOrder(0, successor, 0, 0, 4_000));
         return agent.answer(
                 ControllerRequest.Heartbeat.class,
                 new ControllerAnswer.Heartbeat(view(1, 5, 8, 1, 2, 3), 2_000, AckRule.ALL_IN_SYNC, order));

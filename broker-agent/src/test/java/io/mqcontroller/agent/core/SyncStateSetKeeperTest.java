@@ -55,7 +55,7 @@ class SyncStateSetKeeperTest {
     @Test
     void slaveBehindTheConfirmOffsetOrOfAnEarlierEpochOrLearnerDoesNotJoin() {
         agent.master(1);
-        agent.slaves = List.of(slave(2, 99), new SlaveProgress(3, true, 100, true));
+        agent.slaves = List.of(slave(2, 99), new SlaveProgress(3, true, 100, true, true, -1, 0));
         agent.pass(1_000);
         assertFalse(agent.did(AgentAction.UseSyncStateSet.class));
         agent.slaves = List.of(gone(2));

@@ -10,7 +10,7 @@ import io.mqcontroller.agent.core.ControllerRequest;
 import io.mqcontroller.agent.core.GroupView;
 import io.mqcontroller.agent.core.HandOverOrder;
 import io.mqcontroller.agent.core.HandOverReport;
-import io.mqcontroller.agent.core.ReplicaView;
+import io.mqcontroller.agent.core.ReplicaViews;
 import io.mqcontroller.agent.core.SyncStateSet;
 import io.mqcontroller.agent.core.Unfitness;
 import io.mqcontroller.agent.core.comparison.ComparisonOrder;
@@ -49,8 +49,8 @@ class ControllerMessagesGoldenTest {
             3,
             SyncStateSet.of(4, List.of(1L, 2L)),
             List.of(
-                    new ReplicaView(1, "a:1", "a:2", true, false, "east"),
-                    new ReplicaView(2, "b:1", "b:2", false, true, "west")));
+                    ReplicaViews.of(1, "a:1", "a:2", true, false, "east"),
+                    ReplicaViews.of(2, "b:1", "b:2", false, true, "west")));
 
     private final FormatFacts facts = new FormatFacts();
 
@@ -168,7 +168,7 @@ class ControllerMessagesGoldenTest {
                 "masterAddress",
                 "10.0.0.100"));
         AgentConfig.Host host = new AgentConfig.Host("the-cluster", "the-group", "a:1", "a:2", Path.of("unused"));
-        return new ControllerCodec(AgentConfig.of(host, keys), DescribedBroker.with(flag, log));
+        return new ControllerCodec(AgentConfig.of(host, keys), () -> DescribedBroker.with(flag, log));
     }
 
     @Test
@@ -182,9 +182,10 @@ class ControllerMessagesGoldenTest {
                 answer("cluster { members { node_id: 'n0' address: 'c:1' } }"));
         assertEquals(
                 new ControllerAnswer.Heartbeat(
-                        VIEW, 5, AckRule.WEAKER, Optional.of(new HandOverOrder(6, 7, 8, 9)), false, 0),
+                        VIEW, 5, AckRule.WEAKER, Optional.of(new HandOverOrder(6, 7, 8, 9, 10)), false, 0),
                 answer("heartbeat {" + GROUP
-                        + "lease_ms: 5 ack_rule: WEAKER hand_over { order: 6 to: 7 limit_ms: 8 max_lag_bytes: 9 } }"));
+                        + "lease_ms: 5 ack_rule: WEAKER hand_over { order: 6 to: 7 limit_ms: 8 max_lag_bytes: 9"
+ + " prepare_ms: 10 } }"));
         assertEquals(
                 Optional.of(new ComparisonOrder(5, 6)),
                 ControllerCodec.comparisonOrder(frame("heartbeat { log_order { order: 5 newest_bytes: 6 } }")));

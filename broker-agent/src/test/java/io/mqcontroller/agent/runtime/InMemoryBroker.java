@@ -2,11 +2,18 @@ package io.mqcontroller.agent.runtime;
 
 import io.mqcontroller.agent.core.AckRule;
 import io.mqcontroller.agent.core.BrokerRelease;
+import io.mqcontroller.agent.core.LostCall;
 import io.mqcontroller.agent.core.SlaveProgress;
+import io.mqcontroller.agent.core.Unfitness;
+import io.mqcontroller.agent.core.comparison.ComparisonOrder;
 import io.mqcontroller.agent.spi.BrokerReplica;
+import io.mqcontroller.agent.spi.Durability;
+import io.mqcontroller.agent.spi.LogExtent;
 import io.mqcontroller.agent.spi.LogPosition;
 import io.mqcontroller.agent.spi.MasterRole;
+import io.mqcontroller.agent.spi.ReplicaDescription;
 import io.mqcontroller.agent.spi.SlaveRole;
+import io.mqcontroller.agent.spi.StoreCondition;
 import io.mqcontroller.agent.spi.WritePermit;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +50,7 @@ final class InMemoryBroker implements BrokerReplica {
     private volatile SortedSet<Long> members = new TreeSet<>();
     private volatile AckRule rule = AckRule.ALL_IN_SYNC;
     private volatile boolean failsToSwitch;
-    private volatile Optional<BrokerRelease> release = Optional.empty();
+    private volatile BrokerRelease release = DescribedBroker.RELEASE;
 
     InMemoryBroker(WritePermit permit) {
         this.permit = permit;
@@ -70,12 +77,22 @@ final class InMemoryBroker implements BrokerReplica {
     }
 
     @Override
-    public Optional<BrokerRelease> release() {
-        return release;
+    public ReplicaDescription describe() {
+        return DescribedBroker.plain(release, durability(), new LogExtent(0, 0, 0, true));
+    }
+
+    @Override
+    public Durability durability() {
+        return new Durability(false, false, 1, 1, true, 72, false, false, List.of(), List.of());
+    }
+
+    @Override
+    public StoreCondition storeCondition() {
+        return StoreCondition.HEALTHY;
     }
 
     public void runs(BrokerRelease other) {
-        release = Optional.of(other);
+        release = other;
     }
 
     @Override
@@ -103,9 +120,52 @@ final class InMemoryBroker implements BrokerReplica {
     }
 
     @Override
-    public void acknowledgeBy(SortedSet<Long> newMembers) {
+    public void acknowledgeBy(SortedSet<Long> newMembers, int recorded, boolean withholds) {
         members = newMembers;
     }
+
+    @Override
+    public void leaveGroup() {
+        role = null;
+    }
+
+    @Override
+    public boolean mayWithhold() {
+        return false;
+    }
+
+    @Override
+    public long switchProgress() {
+        return 0;
+    }
+
+    @Override
+    public long syncedOffset() {
+        return Long.MAX_VALUE;
+    }
+
+    @Override
+    public CompletableFuture<Void> prepareHandOver(String successorAddress) {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public void flushBeforePause() {}
+
+    @Override
+    public void onMasterKnown(String address) {}
+
+    @Override
+    public void answerLostCalls(List<LostCall> calls) {}
+
+    @Override
+    public void useGroupMinimum(int minimum) {}
+
+    @Override
+    public void findLastWriter(String ownAddress) {}
+
+    @Override
+    public void compareLog(ComparisonOrder order) {}
 
     @Override
     public void keepSends() {
@@ -133,8 +193,8 @@ final class InMemoryBroker implements BrokerReplica {
     }
 
     @Override
-    public Optional<String> probe() {
-        return probes.get();
+    public Optional<Unfitness> probeFitness() {
+        return probes.get().flatMap(Unfitness.Code.OTHER::because);
     }
 
     public void probeBy(Supplier<Optional<String>> probe) {

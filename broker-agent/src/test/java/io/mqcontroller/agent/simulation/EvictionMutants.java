@@ -6,6 +6,7 @@ import io.mqcontroller.agent.core.AgentEvent;
 import io.mqcontroller.agent.core.ControllerAnswer;
 import io.mqcontroller.agent.core.GroupView;
 import io.mqcontroller.agent.core.ReplicaView;
+import io.mqcontroller.agent.core.ReplicaViews;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -113,7 +114,7 @@ final class EvictionMutants {
         List<ReplicaView> replicas = group.replicas().stream()
                 .map(replica -> replica.brokerId() == group.master()
                         ? replica
-                        : new ReplicaView(replica.brokerId(), replica.address(), replica.haAddress(), alive, true))
+                        : ReplicaViews.of(replica.brokerId(), replica.address(), replica.haAddress(), alive, true))
                 .toList();
         return new GroupView(group.master(), group.masterEpoch(), group.syncStateSet(), replicas);
     }

@@ -7,6 +7,7 @@ import io.mqcontroller.agent.core.ControllerAnswer;
 import io.mqcontroller.agent.core.ControllerRequest;
 import io.mqcontroller.agent.core.GroupView;
 import io.mqcontroller.agent.core.ReplicaView;
+import io.mqcontroller.agent.core.ReplicaViews;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -34,7 +35,7 @@ final class IncidentMutants {
             private GroupView atOwnAddress(GroupView group) {
                 List<ReplicaView> replicas = group.replicas().stream()
                         .map(replica -> replica.brokerId() == own.brokerId()
-                                ? new ReplicaView(own.brokerId(), own.address(), own.haAddress(), true, true)
+                                ? ReplicaViews.of(own.brokerId(), own.address(), own.haAddress(), true, true)
                                 : replica)
                         .toList();
                 return new GroupView(group.master(), group.masterEpoch(), group.syncStateSet(), replicas);

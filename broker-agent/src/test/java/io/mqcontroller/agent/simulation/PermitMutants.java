@@ -10,6 +10,7 @@ import io.mqcontroller.agent.core.ControllerAnswer;
 import io.mqcontroller.agent.core.ControllerRequest;
 import io.mqcontroller.agent.core.GroupView;
 import io.mqcontroller.agent.core.ReplicaView;
+import io.mqcontroller.agent.core.ReplicaViews;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -195,7 +196,7 @@ final class PermitMutants {
                     if (!replica.agent()) {
                         withoutAgent.add(replica.brokerId());
                     }
-                    replicas.add(new ReplicaView(
+                    replicas.add(ReplicaViews.of(
                             replica.brokerId(), replica.address(), replica.haAddress(), replica.alive(), true));
                 }
                 return new GroupView(group.master(), group.masterEpoch(), group.syncStateSet(), replicas);

@@ -192,7 +192,7 @@ final class Replication {
 
     private SlaveProgress progressOf(Session session) {
         if (!session.open || !broker.hasAgent()) {
-            return new SlaveProgress(session.slaveId, session.open, session.acked, session.learner);
+            return new SlaveProgress(session.slaveId, session.open, session.acked, session.learner, true, -1, 0);
         }
         Standing standing = broker.metadata().review(session.slaveId, session, session.learner);
         return new SlaveProgress(

@@ -337,7 +337,7 @@ class SavedTailsTest {
     void withAclsOnlyAnAuthenticatedCallerReadsMessagesOrReleasesFiles() throws Exception {
         addMessages(1);
         save(Long.MAX_VALUE);
-        Durability acl = new Durability(false, false, 1, 1, true, 72, false, true, List.of());
+        Durability acl = new Durability(false, false, 1, 1, true, 72, false, true, List.of(), List.of());
         try (TruncationService service = new TruncationService(new TruncationService.Host(
                 folder, master, level -> 0, () -> 5, () -> acl, null, new PrintingListener()))) {
             service.start();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.ReplicaView;
+import io.mqcontroller.agent.core.ReplicaViews;
 import io.mqcontroller.agent.rocketmq.peers.FakePeers;
 import io.mqcontroller.agent.rocketmq.peers.PeerToken;
 import io.mqcontroller.agent.rocketmq.peers.Peers;
@@ -44,7 +45,7 @@ class AgentRequestGuardTest {
     private static final String TRUSTED = "192.0.2.10";
     private static final int CODE = AgentRequest.LOG_RANGE.code();
 
-    private List<ReplicaView> view = List.of(new ReplicaView(2, REPLICA + ":10911", "", true, true));
+    private List<ReplicaView> view = List.of(ReplicaViews.of(2, REPLICA + ":10911", "", true, true));
     private final KnownReplicas replicas =
             new KnownReplicas(() -> view, host -> host.getHostAddress().equals(TRUSTED));
     private final List<String> stages = new ArrayList<>();
@@ -206,7 +207,7 @@ class AgentRequestGuardTest {
     }
 
     private static ReplicaView replica(long id, boolean alive, boolean agent) {
-        return new ReplicaView(id, "192.0.2." + id + ":10911", "", alive, agent);
+        return ReplicaViews.of(id, "192.0.2." + id + ":10911", "", alive, agent);
     }
 
     @Test
@@ -214,7 +215,7 @@ class AgentRequestGuardTest {
         checksClients = false;
         EmbeddedChannel connection = from(REPLICA);
         execute(connection, unsigned(CODE));
-        view = List.of(new ReplicaView(3, "192.0.2.3:10911", "", true, true));
+        view = List.of(ReplicaViews.of(3, "192.0.2.3:10911", "", true, true));
         failure(connection, unsigned(CODE));
     }
 

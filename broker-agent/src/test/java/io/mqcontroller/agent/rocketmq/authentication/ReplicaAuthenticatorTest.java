@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.ReplicaView;
+import io.mqcontroller.agent.core.ReplicaViews;
 import io.mqcontroller.agent.rocketmq.authentication.CredentialsQuestion.Answer;
 import io.mqcontroller.agent.rocketmq.link.ReplicationTls;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
@@ -47,7 +48,7 @@ class ReplicaAuthenticatorTest {
         channel.close();
     });
     private final KnownReplicas replicas = new KnownReplicas(this::view, host -> this.trustsHost);
-    private volatile List<ReplicaView> view = List.of(new ReplicaView(2, HERE, "", true, true));
+    private volatile List<ReplicaView> view = List.of(ReplicaViews.of(2, HERE, "", true, true));
     private volatile Answer answer = Answer.AUTHENTICATES;
     private volatile boolean trustsHost;
     private volatile List<InetAddress> replicationHosts = List.of();
@@ -141,7 +142,7 @@ class ReplicaAuthenticatorTest {
 
     @Test
     void aSlaveWithTheCredentialsIsAdmittedFromAnywhereAndWithoutAQuestion() throws IOException {
-        view = List.of(new ReplicaView(2, "203.0.113.2:10911", "", true, true));
+        view = List.of(ReplicaViews.of(2, "203.0.113.2:10911", "", true, true));
         assertEquals(ADMITTED, verdict(2, OLD));
         assertEquals(0, questions.get());
     }
@@ -195,14 +196,14 @@ class ReplicaAuthenticatorTest {
     void anOlderAgentBehindAFirewallIsAdmittedWhileItIsAlive() throws IOException {
         answer = Answer.NONE;
         assertEquals(ADMITTED, verdict(2));
-        view = List.of(new ReplicaView(2, HERE, "", false, true));
+        view = List.of(ReplicaViews.of(2, HERE, "", false, true));
         assertRejected(Rejection.UNREACHABLE, verdict(2));
     }
 
     @Test
     void anUnmodifiedBrokerIsAdmittedFromItsOwnMachine() throws IOException {
         view = List.of(
-                new ReplicaView(2, HERE, "", true, false), new ReplicaView(3, "203.0.113.3:10911", "", true, false));
+                ReplicaViews.of(2, HERE, "", true, false), ReplicaViews.of(3, "203.0.113.3:10911", "", true, false));
         assertEquals(ADMITTED, verdict(2));
         assertRejected(Rejection.FOREIGN_ADDRESS, verdict(3));
         replicas.onSignedRequest(InetAddress.getLoopbackAddress());
@@ -213,7 +214,7 @@ class ReplicaAuthenticatorTest {
     @Test
     void withoutCredentialsOnlyAKnownReplicaIsAdmittedAndOnlyFromItsOwnMachine() throws IOException {
         master(0);
-        view = List.of(new ReplicaView(2, HERE, "", true, true), new ReplicaView(3, ELSEWHERE, "", true, true));
+        view = List.of(ReplicaViews.of(2, HERE, "", true, true), ReplicaViews.of(3, ELSEWHERE, "", true, true));
         assertEquals(ADMITTED, verdict(2));
         assertEquals(ADMITTED, verdict(2, NEW), "brokers get their credentials one by one");
         assertRejected(Rejection.FOREIGN_ADDRESS, verdict(3));
@@ -229,7 +230,7 @@ class ReplicaAuthenticatorTest {
         master(0);
         view = List.of(
                 new ReplicaView(2, ELSEWHERE, "", false, false, "", List.of("127.0.0.1"), PeerProfile.PLAIN),
-                new ReplicaView(3, "203.0.113.3:10911", "", true, false));
+                ReplicaViews.of(3, "203.0.113.3:10911", "", true, false));
         assertEquals(ADMITTED, verdict(2));
         assertRejected(Rejection.FOREIGN_ADDRESS, verdict(3));
     }
@@ -237,18 +238,18 @@ class ReplicaAuthenticatorTest {
     @Test
     void aReplicationAddressCountsUnderALeaderThatHasNotHeardItYet() throws IOException {
         master(0);
-        view = List.of(new ReplicaView(2, ELSEWHERE, "127.0.0.1:10912", true, true));
+        view = List.of(ReplicaViews.of(2, ELSEWHERE, "127.0.0.1:10912", true, true));
         assertEquals(ADMITTED, verdict(2));
-        view = List.of(new ReplicaView(2, ELSEWHERE, "", true, true));
+        view = List.of(ReplicaViews.of(2, ELSEWHERE, "", true, true));
         assertEquals(ADMITTED, verdict(2));
-        view = List.of(new ReplicaView(2, "203.0.113.3:10911", "", true, true));
+        view = List.of(ReplicaViews.of(2, "203.0.113.3:10911", "", true, true));
         assertRejected(Rejection.FOREIGN_ADDRESS, verdict(2));
     }
 
     @Test
     void anUnmodifiedBrokerIsAdmittedFromTheSecondAddressThatItNames() throws IOException {
         master(0);
-        view = List.of(new ReplicaView(2, ELSEWHERE, "", true, false));
+        view = List.of(ReplicaViews.of(2, ELSEWHERE, "", true, false));
         replicationHosts = List.of(InetAddress.ofLiteral("203.0.113.7"));
         assertRejected(Rejection.FOREIGN_ADDRESS, verdict(2));
         replicationHosts = List.of(InetAddress.getLoopbackAddress());
@@ -257,7 +258,7 @@ class ReplicaAuthenticatorTest {
 
     @Test
     void aTrustedHostCountsOnlyForAKnownReplicaAndOnlyWithoutCredentials() throws IOException {
-        view = List.of(new ReplicaView(2, ELSEWHERE, "", true, false));
+        view = List.of(ReplicaViews.of(2, ELSEWHERE, "", true, false));
         trustsHost = true;
         assertRejected(Rejection.FOREIGN_ADDRESS, verdict(2));
         master(0);
@@ -287,7 +288,7 @@ class ReplicaAuthenticatorTest {
         master(TIMEOUT_MS, OLD);
         connect().getOutputStream().write(handshake(3).array());
         await().until(() -> lookUps.get() > 1);
-        view = List.of(new ReplicaView(3, HERE, "", true, false));
+        view = List.of(ReplicaViews.of(3, HERE, "", true, false));
         await().until(() -> accepted.size() == 1);
     }
 

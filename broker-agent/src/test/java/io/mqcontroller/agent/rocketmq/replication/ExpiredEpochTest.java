@@ -113,7 +113,7 @@ class ExpiredEpochTest extends StoreScenario {
         old.follow(master, 6);
         old.awaitAllOf(master);
         old.assertSameAs(master);
-        Durability settings = new Durability(false, false, 1, 1, true, 72, false, false, List.of());
+        Durability settings = new Durability(false, false, 1, 1, true, 72, false, false, List.of(), List.of());
         try (TruncationService service = new TruncationService(new TruncationService.Host(
                 folder.resolve("1/cut-off"),
                 null,

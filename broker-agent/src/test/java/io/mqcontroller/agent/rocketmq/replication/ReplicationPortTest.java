@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.ReplicaView;
+import io.mqcontroller.agent.core.ReplicaViews;
 import io.mqcontroller.agent.rocketmq.authentication.BrokerCredentials;
 import io.mqcontroller.agent.rocketmq.authentication.CredentialsQuestion.Answer;
 import io.mqcontroller.agent.rocketmq.authentication.KnownReplicas;
@@ -35,7 +36,7 @@ class ReplicationPortTest extends StoreScenario {
     private volatile Optional<String> namedByMaster = Optional.empty();
 
     private static ReplicaView view(long id, boolean agent) {
-        return new ReplicaView(id, "127.0.0.1:1", "", true, agent);
+        return ReplicaViews.of(id, "127.0.0.1:1", "", true, agent);
     }
 
     private StoreReplica replica(long id, String credentials) throws Exception {
@@ -172,7 +173,7 @@ class ReplicationPortTest extends StoreScenario {
 
     @Test
     void withoutCredentialsAStrangerNeitherReadsNorAcknowledges() throws Exception {
-        known = List.of(view(1, true), new ReplicaView(2, "203.0.113.2:10911", "", true, true));
+        known = List.of(view(1, true), ReplicaViews.of(2, "203.0.113.2:10911", "", true, true));
         StoreReplica master = replica(1, "");
         master.lead(1, Set.of(1L));
         master.write("message", 10);

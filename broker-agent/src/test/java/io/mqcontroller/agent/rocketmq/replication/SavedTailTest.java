@@ -63,7 +63,7 @@ class SavedTailTest extends StoreScenario {
         old.follow(next, 2);
         old.awaitAllOf(next);
         Path saved = folder.resolve("1/cut-off");
-        Durability settings = new Durability(allAck, false, 1, 1, true, 72, false, false, List.of());
+        Durability settings = new Durability(allAck, false, 1, 1, true, 72, false, false, List.of(), List.of());
         try (TruncationService service = new TruncationService(new TruncationService.Host(
                 saved, null, level -> 0, old.roles()::alignedEpoch, () -> settings, null, new PrintingListener()))) {
             service.start();

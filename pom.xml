@@ -319,14 +319,51 @@
       </properties>
     </profile>
     <profile>
-      <!-- The tests of .ci/nightly. Use it with the profile "extended", which lays out the older RocketMQ releases. -->
+      <!-- The nightly shard "modules": the unit tests of all modules, and Raft's process tests. -->
       <id>nightly</id>
       <properties>
         <test.tags>nightly</test.tags>
         <it.tags>!extended &amp; !basic</it.tags>
+        <it.includes>io/mqcontroller/raft/**/*IT</it.includes>
+        <test.timeout>45m</test.timeout>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The nightly tests of one package of scenarios: -Dshard=failover -->
+      <id>shard</id>
+      <activation><property><name>shard</name></property></activation>
+      <properties>
+        <archive.skip>false</archive.skip>
+        <surefire.includes>None</surefire.includes>
+        <it.tags>!extended &amp; !basic</it.tags>
+        <it.includes>io/mqcontroller/it/scenario/${shard}/*IT</it.includes>
         <it.java>${it.isolatedJava}</it.java>
         <test.timeout>45m</test.timeout>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- A misspelled shard would pass without a test. -->
+                <id>shard-exists</id>
+                <inherited>false</inherited>
+                <goals><goal>enforce</goal></goals>
+                <configuration>
+                  <rules>
+                    <requireFilesExist>
+                      <files><file>${project.basedir}/integration-tests/src/test/java/io/mqcontroller/it/scenario/${shard}</file></files>
+                      <message>The shard "${shard}" is no package of scenarios. Correct its name, or run it with .ci/nightly.</message>
+                    </requireFilesExist>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- A test that is named runs whatever its suite, may be a long campaign, and prints to the console. -->

@@ -54,7 +54,7 @@ verify() { # OPTION...
     local reuse=()
     # Maven's change detection would compile everything again.
     [[ -e $scratch/built ]] && reuse=(-Dmaven.compiler.useIncrementalCompilation=false)
-    mvn -B -ntp verify "-Dsurefire.reportNameSuffix=$stage-$SECONDS" "${reuse[@]}" "$@" || return
+    mvn -B verify -ntp "-Dsurefire.reportNameSuffix=$stage-$SECONDS" "${reuse[@]}" "$@" || return
     touch "$scratch/built"
     # A process test skips itself only if the machine was saturated before an event. Maven counts that as a success.
     if [[ $(reports_since "$scratch/$stage.started") =~ Skipped:\ [1-9][^$'\n']*\ io\.mqcontroller\.it\. ]]; then
@@ -68,7 +68,14 @@ copy_sources() { # DIRECTORY
     git ls-files -z --cached --others --exclude-standard | tar --null --files-from=- --ignore-failed-read -c | tar -x -C "$1"
 }
 
-# Sets "selected" to the named stages, or to all of "stages".
+# Appends a plus if there are uncommitted changes, other than failed seeds.
+tested_commit() {
+    local changes
+    changes=$(git status --porcelain -- . ':!.ci/failed-seeds')
+    echo "$(git rev-parse --short=8 HEAD)${changes:++}"
+}
+
+# Sets "selected" to the named stages, or to all of "stages", and "results" to a new directory for this run.
 # shellcheck disable=SC2034,SC2154
 select_stages() { # [--list | STAGE...]
     local name
@@ -86,14 +93,18 @@ select_stages() { # [--list | STAGE...]
     (($# > 0)) || selected=("${stages[@]}")
     scratch=$(mktemp -d)
     trap 'rm -rf "$scratch"' EXIT
-    touch "$scratch"/{started,results}
+    touch "$scratch/started"
     rm -rf integration-tests/target/{failover-report.txt,failures}
     need git
     require_maven
+    mkdir -p target/results
+    results=$(mktemp -d "$PWD/target/results/$(date -u +%Y%m%dT%H%M%S)-XXX")
+    chmod 755 "$results"
+    echo "commit $(tested_commit)" > "$results/stages.txt"
 }
 
 # A stage stops at its first error. The following stages still run.
-run_stage() { # STAGE
+run_stage() { # STAGE [REMARK]
     local stage=$1 began=$SECONDS status result=passed
     echo "== stage $stage"
     touch "$scratch/$stage.started"
@@ -106,36 +117,16 @@ run_stage() { # STAGE
     set -e
     [[ ! -e $scratch/$stage.aborted ]] || result=ABORTED
     ((status == 0)) || result=FAILED
-    printf '%-18s %s after %d s\n' "$stage" "$result" $((SECONDS - began)) | tee -a "$scratch/results"
-}
-
-result_of() { # STAGE
-    awk -v stage="$1" '$1 == stage { result = $2 } END { print result }' "$scratch/results"
+    printf '%-18s %s after %d s%s\n' "$stage" "$result" $((SECONDS - began)) "${2:+, $2}" | tee -a "$results/stages.txt"
 }
 
 has_passed() { # STAGE
-    [[ $(result_of "$1") == passed ]]
-}
-
-seconds_of() { # STAGE
-    awk -v stage="$1" '$1 == stage { seconds = $4 } END { print seconds }' "$scratch/results"
+    awk -v stage="$1" '$1 == stage { result = $2 } END { exit result != "passed" }' "$results/stages.txt"
 }
 
 # Prints the last line of each class's report.
 reports_since() { # FILE
     find . -path '*/target/*-reports/*.txt' ! -name '*-output.txt' -newer "$1" -exec sed -n '/^Tests run/p' {} +
-}
-
-# Keeps what .ci/record-durations needs of a run that has just passed.
-keep_reports() { # SECTION FIRST_STAGE
-    local started=$scratch/$2.started
-    mkdir -p target/runs
-    { echo $(($(date +%s) - $(date -r "$started" +%s))) && reports_since "$started"; } > "target/runs/$1"
-}
-
-# The budgets are for two cores. A slow run does not fail, because the machine may have been busy.
-record_durations() {
-    [[ $(nproc) != 2 ]] || .ci/record-durations --within-budget || true
 }
 
 # Prints the first three failures of a class: the end of what each test printed, and then its error. The end of the class's output
@@ -176,7 +167,8 @@ print_failures() {
     done | cut -c 1-1000
 }
 
-# Prints the measurements and results. Returns 1 if a stage has failed, or else 3 if one has no verdict.
+# Prints the measurements and results, and writes the duration of each class.
+# Returns 1 if a stage has failed, or else 3 if one has no verdict.
 summarize() {
     local classes=$scratch/classes
     reports_since "$scratch/started" > "$classes"
@@ -185,16 +177,18 @@ summarize() {
         cat integration-tests/target/failover-report.txt
     fi
     echo "== slowest classes"
-    sed -E 's/.*Time elapsed: ([0-9,]+).* in (.*)/\1 \2/; s/,//' "$classes" | sort -rn | awk 'NR <= 20 { printf "%5d s  %s\n", $1, $2 }'
+    sed -E 's/.*Time elapsed: ([0-9,]+).* in (.*)/\1 \2/; s/,//' "$classes" | sort -rn \
+        | awk '{ printf "%5d s  %s\n", $1, $2 }' > "$results/classes.txt"
+    head -n 20 "$results/classes.txt"
     print_failures
     echo "== classes with failed or skipped tests"
     sed '/Failures: 0, Errors: 0, Skipped: 0,/d' "$classes"
-    echo "== stages, after $((SECONDS / 60)) min $((SECONDS % 60)) s"
-    cat "$scratch/results"
+    echo "== stages, after $((SECONDS / 60)) min $((SECONDS % 60)) s; kept in ${results#"$PWD"/}"
+    cat "$results/stages.txt"
     awk -F'[:,]' '{ run += $2; failed += $4 + $6; skipped += $8 }
         END { printf "%d passed, %d failed, %d skipped\n", run - failed - skipped, failed, skipped }' "$classes"
-    ! grep -q FAILED "$scratch/results" || return 1
-    if grep -q ABORTED "$scratch/results"; then
+    ! grep -q FAILED "$results/stages.txt" || return 1
+    if grep -q ABORTED "$results/stages.txt"; then
         echo "no verdict: the machine was saturated before a test's event; repeat the aborted stages on an idle machine" >&2
         return 3
     fi

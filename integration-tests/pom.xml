@@ -63,7 +63,7 @@
     </dependency>
   </dependencies>
 
-  <!-- The order of the build again, for what is not always laid out. -->
+  <!-- The order of the build again, for what is not always laid out. A shard (-Dshard=PACKAGE) may need all of it. -->
   <profiles>
     <profile>
       <id>all-tests</id>
@@ -77,6 +77,7 @@
     </profile>
     <profile>
       <id>extended</id>
+      <activation><property><name>shard</name></property></activation>
       <dependencies>
         <dependency>
           <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-5.5.0</artifactId><version>${project.version}</version><type>pom</type>
@@ -106,6 +107,7 @@
     </profile>
     <profile>
       <id>proxy</id>
+      <activation><property><name>shard</name></property></activation>
       <dependencies>
         <dependency>
           <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-5.5.1-proxy</artifactId><version>${project.version}</version><type>pom</type>
@@ -144,6 +146,7 @@
     </profile>
     <profile>
       <id>nightly</id>
+      <activation><property><name>shard</name></property></activation>
       <dependencies>
         <dependency>
           <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-4.3.2</artifactId><version>${project.version}</version><type>pom</type>
@@ -154,6 +157,7 @@
     <profile>
       <!-- Pays off from about ten clusters on. -->
       <id>class-archives</id>
+      <activation><property><name>shard</name></property></activation>
       <properties><it.classArchives>${project.build.directory}/class-archives</it.classArchives></properties>
       <build>
         <plugins>

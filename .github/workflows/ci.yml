@@ -13,6 +13,12 @@ on:
         description: The script in .ci
         type: choice
         options: [run, nightly]
+  workflow_call:
+    inputs:
+      suite:
+        description: The script in .ci
+        type: string
+        required: true
 
 permissions:
   contents: read
@@ -67,9 +73,9 @@ jobs:
       - run: .ci/"$SUITE" "$STAGE"
         env:
           STAGE: ${{ matrix.stage }}
-      # The workflow cannot commit, so it offers the run's records as a patch.
+      # The workflow cannot commit, so it offers a failed seed as a patch.
       - if: always()
-        run: mkdir -p target && git diff -- .ci | tee target/records.patch
+        run: mkdir -p target && git diff -- .ci/failed-seeds | tee target/failed-seeds.patch
       - if: always()
         uses: actions/upload-artifact@v4
         with:
@@ -83,6 +89,6 @@ jobs:
             integration-tests/target/campaign
             integration-tests/target/lifecycle
             controller-server/src/test/resources/io/mqcontroller/fuzz
+            target/failed-seeds.patch
             target/known-faults
-            target/records.patch
-            target/runs
+            target/results

@@ -1,4 +1,5 @@
 # Builds the archive, the Debian package, the images and the charts of a tag, and attaches them to a draft release with their checksums.
+# The draft is created only if the nightly shards pass at that tag.
 name: Release
 
 on:
@@ -9,6 +10,11 @@ permissions:
   contents: read
 
 jobs:
+  shards:
+    uses: ./.github/workflows/ci.yml
+    with:
+      suite: nightly
+
   build:
     name: ${{ matrix.architecture }}
     runs-on: ${{ matrix.runner }}
@@ -32,13 +38,13 @@ jobs:
       - run: .ci/release "${GITHUB_REF_NAME#v}"
       - uses: actions/upload-artifact@v4
         with:
-          name: ${{ matrix.architecture }}
+          name: files-${{ matrix.architecture }}
           if-no-files-found: error
           # The other files are the same for each architecture.
           path: ${{ matrix.architecture == 'amd64' && 'target/release/*' || 'target/release/*-image-*' }}
 
   publish:
-    needs: build
+    needs: [build, shards]
     runs-on: ubuntu-latest
     timeout-minutes: 15
     permissions:
@@ -46,6 +52,7 @@ jobs:
     steps:
       - uses: actions/download-artifact@v4
         with:
+          pattern: files-*
           merge-multiple: true
       - run: sha512sum --check ./*.sha512
       - run: gh release create "$GITHUB_REF_NAME" --draft --verify-tag --title "$GITHUB_REF_NAME" --notes "See CHANGELOG.md." ./*

@@ -73,7 +73,25 @@
       <modules><module>4.3.2</module></modules>
     </profile>
     <profile>
+      <!-- A nightly shard may need any release. It runs no unit tests. -->
+      <id>shard</id>
+      <activation><property><name>shard</name></property></activation>
+      <properties><surefire.includes>None</surefire.includes></properties>
+      <modules>
+        <module>5.5.0</module>
+        <module>5.4.0</module>
+        <module>5.3.3</module>
+        <module>5.3.0</module>
+        <module>5.1.4</module>
+        <module>4.9.7</module>
+        <module>4.3.2</module>
+        <module>5.5.1-proxy</module>
+        <module>grpc-driver</module>
+      </modules>
+    </profile>
+    <profile>
       <id>examples</id>
+      <activation><property><name>shard</name><value>examples</value></property></activation>
       <modules>
         <module>../../examples/java</module>
         <module>../../examples/spring-boot</module>

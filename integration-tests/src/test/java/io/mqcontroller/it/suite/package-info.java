@@ -1,4 +1,4 @@
-/** Prepares the test suites, checks that they cover every test within their budgets, and keeps the evidence of their failures. */
+/** Prepares the test suites, checks that they cover every test, and keeps the evidence of their failures. */
 @NullMarked
 package io.mqcontroller.it.suite;
 

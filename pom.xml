@@ -85,18 +85,42 @@
     <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <!-- Error Prone's findings are errors. Switched off are checks that
-         - want what we don't: a use for each future of Netty's writes (FutureReturnValueIgnored), brackets around && beside ||
-           (OperatorPrecedence), a sentence before each @param (MissingSummary), other imports, switches, lambdas and strings
-           (BadImport, StatementSwitchToExpressionSwitch, IfChainToSwitch, UnnecessaryLambda, StringConcatToTextBlock, InlineFormatString);
-         - would have released types changed, which name SortedSet and SortedMap (JdkObsolete);
-         - found only what is meant: immutable states that are the same object (ReferenceEquality), enums as indexes and with
-           lambdas (EnumOrdinal, ImmutableEnumChecker), arrays in records that are never compared (ArrayRecordComponent), words of
-           a line without empty ones at the end (StringSplitter), literal addresses (AddressSelection), an immutable empty result
-           of a method whose callers only read (MixedMutabilityReturnType);
-         - need a library of annotations (AnnotateFormatMethod).
-         NullAway checks only the classes and packages that are @NullMarked. -->
-    <errorprone.options>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:FutureReturnValueIgnored:OFF -Xep:OperatorPrecedence:OFF -Xep:BadImport:OFF -Xep:MissingSummary:OFF -Xep:JdkObsolete:OFF -Xep:ImmutableEnumChecker:OFF -Xep:StringSplitter:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:ReferenceEquality:OFF -Xep:UnnecessaryLambda:OFF -Xep:AddressSelection:OFF -Xep:StringConcatToTextBlock:OFF -Xep:IfChainToSwitch:OFF -Xep:InlineFormatString:OFF -Xep:MixedMutabilityReturnType:OFF -XepOpt:NullAway:OnlyNullMarked=true -Xep:RequireExplicitNullMarking:OFF</errorprone.options>
+    <!-- Error Prone's findings are errors. Each disabled check follows its reason. integration-tests/rocketmq/pom.xml has a copy. -->
+    <errorprone.options>
+      -Xplugin:ErrorProne
+      -XepExcludedPaths:.*/target/generated-sources/.*
+      <!-- NullAway checks only the classes and packages that are @NullMarked. -->
+      -XepOpt:NullAway:OnlyNullMarked=true
+      -Xep:RequireExplicitNullMarking:OFF
+      <!-- The futures of Netty's writes need no listener. -->
+      -Xep:FutureReturnValueIgnored:OFF
+      <!-- Matters of style: brackets, summaries, imports, switches, lambdas and strings. -->
+      -Xep:OperatorPrecedence:OFF
+      -Xep:MissingSummary:OFF
+      -Xep:BadImport:OFF
+      -Xep:StatementSwitchToExpressionSwitch:OFF
+      -Xep:IfChainToSwitch:OFF
+      -Xep:UnnecessaryLambda:OFF
+      -Xep:StringConcatToTextBlock:OFF
+      -Xep:InlineFormatString:OFF
+      <!-- Many types name SortedSet and SortedMap. -->
+      -Xep:JdkObsolete:OFF
+      <!-- Immutable states are compared by identity. -->
+      -Xep:ReferenceEquality:OFF
+      <!-- Enums serve as indexes, and hold lambdas. -->
+      -Xep:EnumOrdinal:OFF
+      -Xep:ImmutableEnumChecker:OFF
+      <!-- The records that hold arrays are never compared. -->
+      -Xep:ArrayRecordComponent:OFF
+      <!-- Splitting a line is meant to drop empty words at its end. -->
+      -Xep:StringSplitter:OFF
+      <!-- The addresses are literals. -->
+      -Xep:AddressSelection:OFF
+      <!-- Callers only read such results. -->
+      -Xep:MixedMutabilityReturnType:OFF
+      <!-- It needs a library of annotations. -->
+      -Xep:AnnotateFormatMethod:OFF
+    </errorprone.options>
     <!-- The linters take most of a build's time, so they run only with -Plint. The compiler's own warnings are always errors. -->
     <error.prone>-proc:none</error.prone>
     <spotless.check.skip>true</spotless.check.skip>

@@ -28,7 +28,30 @@
     <nullaway.version>0.14.4</nullaway.version>
     <jspecify.version>1.0.1</jspecify.version>
     <!-- As in the parent of the other modules, where the reasons stand. -->
-    <errorprone.options>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:FutureReturnValueIgnored:OFF -Xep:OperatorPrecedence:OFF -Xep:BadImport:OFF -Xep:MissingSummary:OFF -Xep:JdkObsolete:OFF -Xep:ImmutableEnumChecker:OFF -Xep:StringSplitter:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:ReferenceEquality:OFF -Xep:UnnecessaryLambda:OFF -Xep:AddressSelection:OFF -Xep:StringConcatToTextBlock:OFF -Xep:IfChainToSwitch:OFF -Xep:InlineFormatString:OFF -Xep:MixedMutabilityReturnType:OFF -XepOpt:NullAway:OnlyNullMarked=true -Xep:RequireExplicitNullMarking:OFF</errorprone.options>
+    <errorprone.options>
+      -Xplugin:ErrorProne
+      -XepExcludedPaths:.*/target/generated-sources/.*
+      -XepOpt:NullAway:OnlyNullMarked=true
+      -Xep:RequireExplicitNullMarking:OFF
+      -Xep:FutureReturnValueIgnored:OFF
+      -Xep:OperatorPrecedence:OFF
+      -Xep:MissingSummary:OFF
+      -Xep:BadImport:OFF
+      -Xep:StatementSwitchToExpressionSwitch:OFF
+      -Xep:IfChainToSwitch:OFF
+      -Xep:UnnecessaryLambda:OFF
+      -Xep:StringConcatToTextBlock:OFF
+      -Xep:InlineFormatString:OFF
+      -Xep:JdkObsolete:OFF
+      -Xep:ReferenceEquality:OFF
+      -Xep:EnumOrdinal:OFF
+      -Xep:ImmutableEnumChecker:OFF
+      -Xep:ArrayRecordComponent:OFF
+      -Xep:StringSplitter:OFF
+      -Xep:AddressSelection:OFF
+      -Xep:MixedMutabilityReturnType:OFF
+      -Xep:AnnotateFormatMethod:OFF
+    </errorprone.options>
     <!-- The linters take most of a build's time, so they run only with -Plint. The compiler's own warnings are always errors. -->
     <error.prone>-proc:none</error.prone>
     <spotless.check.skip>true</spotless.check.skip>

@@ -7,12 +7,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
 
-/** Sends requests as a browser does, and turns each response's status, content type and JSON into facts. */
+/** Sends HTTP requests, and turns each response's status, content type and JSON into facts. */
 public final class HttpViews {
     private final JsonFacts facts;
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private String cookie = "";
 
     public HttpViews(JsonFacts facts) {
         this.facts = facts;
@@ -29,26 +28,13 @@ public final class HttpViews {
         }
     }
 
-    /** Returns the body, and adds no facts. */
-    public String get(int port, String path) throws IOException, InterruptedException {
-        return send(port, List.of("GET", path)).body();
-    }
-
     private HttpResponse<String> send(int port, List<String> words) throws IOException, InterruptedException {
-        String origin = "http://127.0.0.1:" + port;
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(URI.create(origin + words.get(1))).header("Origin", origin);
-        if (!cookie.isEmpty()) {
-            request.header("Cookie", cookie);
-        }
-        if (words.size() > 2) {
-            request.header("Content-Type", "application/json")
-                    .method(words.get(0), HttpRequest.BodyPublishers.ofString(words.get(2)));
-        } else {
-            request.method(words.get(0), HttpRequest.BodyPublishers.noBody());
-        }
-        HttpResponse<String> response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
-        response.headers().firstValue("Set-Cookie").ifPresent(value -> cookie = value.split(";")[0]);
-        return response;
+        HttpRequest.BodyPublisher body = words.size() > 2
+                ? HttpRequest.BodyPublishers.ofString(words.get(2))
+                : HttpRequest.BodyPublishers.noBody();
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + words.get(1)))
+                .method(words.get(0), body)
+                .build();
+        return client.send(request, HttpResponse.BodyHandlers.ofString());
     }
 }

@@ -1,5 +1,5 @@
 /**
- * Compares the JSON of {@code mqctl} and of the HTTP API with the golden files. Cases and fixtures are in the resources' {@code
+ * Compares the JSON of {@code mqctl} and of the health checks with the golden files. Cases and fixtures are in the resources' {@code
  * json-views}.
  */
 @NullMarked

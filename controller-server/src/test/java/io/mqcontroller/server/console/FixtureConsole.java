@@ -195,10 +195,6 @@ final class FixtureConsole implements AutoCloseable {
         return service;
     }
 
-    EventHistory history() {
-        return history;
-    }
-
     int port() {
         return server.port();
     }

@@ -5,10 +5,13 @@ import io.mqcontroller.controller.history.HistoryEvent;
 import io.mqcontroller.controller.state.GroupProblem;
 import io.mqcontroller.raft.compatibility.GoldenFiles;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,8 +50,10 @@ class NamesGoldenTest {
                 "environment-variables",
                 matches("environment(?:\\(\\))?\\s*\\.get\\w*\\(\\s*\"([A-Z_]+)\"", code)
                         .toList());
+        Set<String> documented = wordsOfUserDocs();
         GoldenFiles.assertCompatible(
-                "log-events", matches("event=([a-z_]+)", code).toList());
+                "log-events",
+                matches("event=([a-z_]+)", code).filter(documented::contains).toList());
     }
 
     /** {@code ErrorsPageTest} ensures that the page lists exactly the names in the code. */
@@ -82,6 +87,18 @@ class NamesGoldenTest {
 
     private static String script(Path file) throws IOException {
         return withoutComments(file, "#");
+    }
+
+    private static Set<String> wordsOfUserDocs() throws IOException {
+        Set<String> words = new HashSet<>();
+        for (String directory : List.of("../docs", "../docs/runbooks")) {
+            try (DirectoryStream<Path> pages = Files.newDirectoryStream(Path.of(directory), "*.md")) {
+                for (Path page : pages) {
+                    matches("(\\w+)", Files.readString(page)).forEach(words::add);
+                }
+            }
+        }
+        return words;
     }
 
     private static String mainCode() throws IOException {

@@ -1,4 +1,4 @@
-/** Checks that a release's interfaces are still there. The other modules use these classes through the test jar. */
+/** Checks the previous release's interface and all releases' stores. The other modules use these classes through the test jar. */
 @NullMarked
 package io.mqcontroller.raft.compatibility;
 

@@ -8,6 +8,7 @@ import io.mqcontroller.compatibility.Tree;
 import io.mqcontroller.controller.config.ConfigLoader;
 import io.mqcontroller.controller.config.ControllerConfig;
 import io.mqcontroller.controller.config.InvalidConfigException;
+import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.controller.history.HistoryEvent;
 import io.mqcontroller.controller.state.BrokerGroup;
@@ -31,6 +32,7 @@ import io.mqcontroller.wire.client.CallException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -47,6 +49,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -77,6 +80,32 @@ class ReleasedStoresTest {
             assertEquals(groups, storedGroups(replayWholeLog(config)), id);
             assertMembers(nodes, statusAtStart(config));
         }
+    }
+
+    /** The controller n0 was stopped before its removal. */
+    @Test
+    void theStoreOfAFormerMemberOpensWithItsLastMembers(@TempDir Path directory) throws Exception {
+        new ReleasedFiles("0.1.0").unpackControllers(directory);
+        ControllerConfig config = configOf(directory, "n0");
+
+        assertEquals(
+                "[n0, n1, n2, n3]",
+                statusAtStart(config).configuration().members().keySet().toString());
+        assertEquals(82, replayWholeLog(config).groups().size());
+    }
+
+    /** The store of n3 has no such change. */
+    @ParameterizedTest
+    @CsvSource({"n1, false", "n2, false", "n3, true"})
+    void aKeyThatWasChangedAtRunTimeOverridesTheFile(String id, boolean unclean, @TempDir Path directory)
+            throws Exception {
+        new ReleasedFiles("0.1.0").unpackControllers(directory);
+        Files.writeString(
+                directory.resolve(id + "/controller.conf"),
+                "enableElectUncleanMaster=true\n",
+                StandardOpenOption.APPEND);
+
+        assertEquals(unclean, configOf(directory, id).get(Settings.UNCLEAN));
     }
 
     @Test

@@ -63,6 +63,19 @@ class QueueFormatsGoldenTest {
         facts.assertStored("queue-checkpoint");
     }
 
+    /** No released store has the third block, so these are the bytes that 0.7.0 writes for one. */
+    @Test
+    void aReleasedCheckpointWithOutlivedDeletionsIsRead(@TempDir Path store) throws IOException {
+        String blocks = "0000001dac91537a0100000000000000050000000000000002000000000000000300000000"
+                + "00000009884129f4010000000000000004"
+                + "00000014331141400100000001000154000000010000000000000006";
+        Path file = Files.write(store.resolve("queueCheckpoint"), HexFormat.of().parseHex(blocks));
+
+        QueueCheckpoint checkpoint = QueueCheckpoint.read(file).orElseThrow();
+        assertEquals(OptionalLong.of(4), checkpoint.syncedUntil());
+        assertEquals(Map.of(new QueueId("T", 1), 6L), checkpoint.outlived());
+    }
+
     @Test
     void thePositionOfTheComparisonKeepsItsBytes(@TempDir Path store) throws IOException {
         EntryCursor cursor = new EntryCursor(new QueueId("T", 2), 3);

@@ -13,6 +13,7 @@ import java.util.List;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.bouncycastle.util.io.pem.PemObject;
 
 /** Reads and writes certificates, and makes of issuers what checks other certificates. */
 public final class Certificates {
@@ -23,9 +24,9 @@ public final class Certificates {
     /** The certificates of a PEM file, in their order; at least one. */
     public static List<X509Certificate> read(Path file) throws IOException {
         List<X509Certificate> certificates = new ArrayList<>();
-        for (PemBlock block : PemBlock.read(file)) {
-            if (block.kind().endsWith(KIND)) {
-                certificates.add(parse(block.content(), file));
+        for (PemObject block : PemFile.read(file)) {
+            if (block.getType().endsWith(KIND)) {
+                certificates.add(parse(block.getContent(), file));
             }
         }
         if (certificates.isEmpty()) {
@@ -39,7 +40,7 @@ public final class Certificates {
         StringBuilder text = new StringBuilder();
         for (X509Certificate certificate : certificates) {
             try {
-                text.append(PemBlock.write(KIND, certificate.getEncoded()));
+                text.append(PemFile.write(KIND, certificate.getEncoded()));
             } catch (CertificateException e) {
                 throw new IOException(
                         "the certificate of " + certificate.getSubjectX500Principal() + " cannot be written", e);

@@ -15,6 +15,7 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.util.io.pem.PemObject;
 
 /**
  * Reads private keys in the forms in which programs write them: PKCS#8, with a password or without, and the older ones for RSA
@@ -31,8 +32,8 @@ final class PrivateKeys {
      * @param fits the public key of its certificate, which says of which kind it is
      */
     static PrivateKey read(Path file, Optional<String> password, PublicKey fits) throws IOException {
-        for (PemBlock block : PemBlock.read(file)) {
-            if (block.kind().endsWith(KIND)) {
+        for (PemObject block : PemFile.read(file)) {
+            if (block.getType().endsWith(KIND)) {
                 try {
                     byte[] pkcs8 = pkcs8(block, file, password, fits);
                     return KeyFactory.getInstance(fits.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
@@ -48,21 +49,22 @@ final class PrivateKeys {
     }
 
     static String write(PrivateKey key) {
-        return PemBlock.write(KIND, key.getEncoded());
+        return PemFile.write(KIND, key.getEncoded());
     }
 
-    private static byte[] pkcs8(PemBlock block, Path file, Optional<String> password, PublicKey fits)
+    private static byte[] pkcs8(PemObject block, Path file, Optional<String> password, PublicKey fits)
             throws IOException {
-        return switch (block.kind()) {
-            case KIND -> block.content();
-            case "ENCRYPTED " + KIND -> decrypt(block.content(), file, password);
+        return switch (block.getType()) {
+            case KIND -> block.getContent();
+            case "ENCRYPTED " + KIND -> decrypt(block.getContent(), file, password);
             default -> {
-                if (block.headers().contains("ENCRYPTED")) {
+                // Only an encrypted key has headers.
+                if (!block.getHeaders().isEmpty()) {
                     throw new IOException(
                             file + " uses a legacy encryption format; convert it with: openssl pkcs8 -topk8 -in " + file
                                     + " -out NEW_FILE");
                 }
-                yield wrapped(block.content(), fits);
+                yield wrapped(block.getContent(), fits);
             }
         };
     }

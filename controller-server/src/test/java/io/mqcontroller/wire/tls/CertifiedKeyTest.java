@@ -74,6 +74,30 @@ class CertifiedKeyTest {
         assertMessage("must be a PEM file", "nothing.pem");
     }
 
+    @Test
+    void noCertificateOfAnUntidyFileIsSkipped() throws Exception {
+        openssl(
+                "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout key.pem -out cert.pem -subj /CN=n0");
+        String one = Files.readString(folder.resolve("cert.pem"));
+        String key = Files.readString(folder.resolve("key.pem"));
+        for (String two : List.of(
+                "\uFEFF" + one + "\uFEFF" + one,
+                one.strip() + one,
+                one.indent(4) + one,
+                (one + one).replace('\n', ' '),
+                one + "说明: a comment\n" + key + one)) {
+            assertEquals(
+                    2,
+                    Certificates.read(Files.writeString(folder.resolve("two.pem"), two))
+                            .size(),
+                    two);
+        }
+        Files.writeString(folder.resolve("cut.pem"), key.substring(0, 100));
+        assertMessage("cut.pem: PEM block 1 is corrupt", "cut.pem");
+        Files.writeString(folder.resolve("damaged.pem"), key.replace("\nM", "\n?"));
+        assertMessage("damaged.pem: PEM block 1 is corrupt", "damaged.pem");
+    }
+
     private void assertMessage(String expected, String key) {
         IOException wrong = assertThrows(IOException.class, () -> read(key, ""));
         assertTrue(wrong.getMessage().contains(expected), wrong.getMessage());

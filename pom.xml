@@ -37,8 +37,7 @@
     <project.build.outputTimestamp>2026-12-29T00:00:00Z</project.build.outputTimestamp>
 
     <netty.version>4.2.22.Final</netty.version>
-    <!-- The native library of RocksDB 11 needs the libstdc++ of GCC 6 (GLIBCXX_3.4.22), which RHEL 7 and CentOS 7 do not have. -->
-    <rocksdb.version>10.10.1.1</rocksdb.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <protobuf.version>4.37.1</protobuf.version>
     <micrometer.version>1.18.1</micrometer.version>
     <picocli.version>4.7.7</picocli.version>

@@ -30,10 +30,8 @@ public final class EndReport implements AutoCloseable {
     private final GroupName group;
 
     private GroupView newest = GroupView.getDefaultInstance();
-
-    /** Empty before the first response, and if the leader is too old to assess that. */
-    private Optional<Boolean> dispensable = Optional.empty();
-
+    private boolean assessed;
+    private boolean dispensable;
     private boolean reported;
     private long downSinceMs;
     private int repeats;
@@ -138,7 +136,7 @@ public final class EndReport implements AutoCloseable {
 
     /** Whether the broker is master by record, and the group would accept writes under another replica that has all messages. */
     synchronized boolean isReplaceable() {
-        return dispensable.orElse(true)
+        return dispensable
                 && newest.getMaster() == will.brokerId()
                 && newest.getMasterEpoch() == will.masterEpoch()
                 && newest.getReplicasList().stream()
@@ -158,9 +156,14 @@ public final class EndReport implements AutoCloseable {
                         .findFirst();
     }
 
-    /** Whether the leader has said that the group accepts writes without the broker; empty if it has not said. */
-    public synchronized Optional<Boolean> isDispensable() {
+    /** Whether the leader has said that the group accepts writes without the broker. */
+    synchronized boolean isDispensable() {
         return dispensable;
+    }
+
+    /** Whether the leader has said the opposite. */
+    public synchronized boolean isNeeded() {
+        return assessed && !dispensable;
     }
 
     private void onResponse(GroupReply reply) {
@@ -181,9 +184,8 @@ public final class EndReport implements AutoCloseable {
         }
         if (reply.getGroup().getMasterEpoch() >= newest.getMasterEpoch()) {
             newest = reply.getGroup();
-            dispensable = reply.hasRedundancy()
-                    ? Optional.of(reply.getRedundancy().getDispensableList().contains(will.brokerId()))
-                    : Optional.empty();
+            assessed = true;
+            dispensable = reply.getRedundancy().getDispensableList().contains(will.brokerId());
         }
     }
 

@@ -1,6 +1,5 @@
 package io.mqcontroller.agent.companion;
 
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -34,12 +33,12 @@ final class KillDecision {
     }
 
     /** Notes the assessment from before the election. A new master is below its minimum until a slave joins, which clients need not await. */
-    void foresee(Optional<Boolean> dispensable) {
-        foreseen = dispensable.orElse(false);
+    void foresee(boolean dispensable) {
+        foreseen = dispensable;
     }
 
     /** @param dispensable see {@link EndReport#isDispensable} */
-    Verdict decide(long nowMs, boolean replaced, Optional<Boolean> dispensable, BooleanSupplier waitsForDisk) {
+    Verdict decide(long nowMs, boolean replaced, boolean dispensable, BooleanSupplier waitsForDisk) {
         if (nowMs >= diskCheckDueMs) {
             diskCheckDueMs = nowMs + DISK_CHECK_PERIOD_MS;
             if (waitsForDisk.getAsBoolean()) {
@@ -54,6 +53,6 @@ final class KillDecision {
             foreseen = false;
             return Verdict.DISK_STALL;
         }
-        return foreseen || dispensable.orElse(true) ? Verdict.KILL : Verdict.NEEDED;
+        return foreseen || dispensable ? Verdict.KILL : Verdict.NEEDED;
     }
 }

@@ -92,9 +92,7 @@ public final class StandstillWatch implements Runnable {
             report(master, report);
             // Before the first check for a stalled disk, which is slow, and can overlap with the election.
             report.awaitChange(ASK_AGAIN_MS);
-            Optional<Boolean> dispensableBefore =
-                    report.successor().isEmpty() ? report.isDispensable() : Optional.empty();
-            decision.foresee(dispensableBefore);
+            decision.foresee(report.successor().isEmpty() && report.isDispensable());
             if (pulse.beats() == beats) {
                 report(master, report);
             }

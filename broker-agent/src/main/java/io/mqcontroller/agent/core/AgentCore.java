@@ -281,7 +281,7 @@ public final class AgentCore {
     private void onHeartbeatAnswered(Requests.Sent sent, ControllerAnswer.Heartbeat answer) {
         onView(answer.group());
         if (isAboutAnother(answer.group())) {
-            // An older leader accepts a heartbeat from any address while the recorded broker is silent.
+            // The id has been recorded for another broker, so neither the role nor the lease is meant for this one.
             registration.registerAgain();
             return;
         }

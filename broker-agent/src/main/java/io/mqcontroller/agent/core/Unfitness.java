@@ -7,7 +7,7 @@ import org.jspecify.annotations.NullMarked;
  * Says why a replica should be master only as a last resort.
  *
  * @param code for decisions
- * @param text for people; not empty, because controllers up to 0.6.0 take an empty text for a fit replica
+ * @param text for people; not empty, because a heartbeat has an empty text for a fit replica
  */
 @NullMarked
 public record Unfitness(Code code, String text) {

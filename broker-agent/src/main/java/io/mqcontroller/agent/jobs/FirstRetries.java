@@ -3,8 +3,8 @@ package io.mqcontroller.agent.jobs;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Backs off from a short pause to the usual one, until the first success. An older agent or an unmodified broker rejects its slaves until
- * its promotion has finished. For one thread.
+ * Backs off from a short pause to the usual one, until the first success. An unmodified broker rejects its slaves until its
+ * promotion has finished. For one thread.
  */
 @NullMarked
 public final class FirstRetries {

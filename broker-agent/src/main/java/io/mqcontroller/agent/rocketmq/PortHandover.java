@@ -34,7 +34,7 @@ final class PortHandover {
     /** How long a broker may need to exit after its forwarding has ended. */
     private static final long EXIT_MS = 10_000;
 
-    /** An older agent keeps its ports until it exits. */
+    /** A process that could not write its {@link HandoverFile} keeps its ports until it exits. */
     private static final long PORTS_WITHIN_MS = 45_000;
 
     private final BrokerController broker;

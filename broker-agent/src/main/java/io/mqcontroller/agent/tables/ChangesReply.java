@@ -7,13 +7,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * A master's answer to a {@link ChangesRequest}; {@code TableChangesReply} of {@code controller.proto}.
- *
- * @param topics version of the table of topics
- * @param groups version of the table of subscription groups
- */
-public record ChangesReply(OffsetChanges.Page offsets, String topics, String groups, long handOver) {
+/** A master's answer to a {@link ChangesRequest}; {@code TableChangesReply} of {@code controller.proto}. */
+public record ChangesReply(OffsetChanges.Page offsets, long handOver) {
     /** Marks the key of a pending reset among the offsets. No topic's name has a space. */
     public static final String RESET_PREFIX = "reset ";
 
@@ -22,8 +17,6 @@ public record ChangesReply(OffsetChanges.Page offsets, String topics, String gro
                 .setHistory(offsets.revision().history())
                 .setRevision(offsets.revision().number())
                 .setComplete(offsets.complete())
-                .setTopics(topics)
-                .setGroups(groups)
                 .setHandOver(handOver);
         offsets.changed().forEach((key, queues) -> {
             ConsumerOffsets.Builder one = key.startsWith(RESET_PREFIX)
@@ -44,8 +37,6 @@ public record ChangesReply(OffsetChanges.Page offsets, String topics, String gro
             return new ChangesReply(
                     new OffsetChanges.Page(
                             new Revision(reply.getHistory(), reply.getRevision()), changed, reply.getComplete()),
-                    reply.getTopics(),
-                    reply.getGroups(),
                     reply.getHandOver());
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalArgumentException("not a response with metadata changes", e);

@@ -134,8 +134,6 @@ public final class OffsetFollower<P> implements Follower {
         /** The result tells whether the rest is as new as the master's is now. */
         BooleanSupplier compareNow();
 
-        void onVersions(String topics, String groups);
-
         /** The master is new, or has restarted. */
         void onNewHistory();
 
@@ -206,7 +204,6 @@ public final class OffsetFollower<P> implements Follower {
         long history = reply.offsets().revision().history();
         caughtUp = reply.offsets().complete();
         sameHistory = history == known.history();
-        others.onVersions(reply.topics(), reply.groups());
         if (reply.handOver() != othersFor) {
             othersFor = reply.handOver();
             othersCompared = others.compareNow();

@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replicates one table from one master. From an older agent or an unmodified broker it copies the whole table. Except for {@link #step},
+ * Replicates one table from one master. From an unmodified broker it copies the whole table. Except for {@link #step},
  * its methods are for any thread.
  */
 @NullMarked
@@ -59,7 +59,7 @@ public final class TableFollower implements Follower {
     /** Says what a master can do for a table. */
     public enum Service {
         ENTRIES,
-        /** It is an older agent or an unmodified broker. */
+        /** It is an unmodified broker. */
         WHOLE_TABLES,
         UNKNOWN_TABLE
     }
@@ -238,13 +238,6 @@ public final class TableFollower implements Follower {
             done.cancel(false);
         }
         return done;
-    }
-
-    /** Makes a follower that copies whole tables do so soon. */
-    public void onMasterChanged() {
-        if (copiesWhole) {
-            wake.run();
-        }
     }
 
     /** Blocks until these entries of a master without stamps are on the disk. */

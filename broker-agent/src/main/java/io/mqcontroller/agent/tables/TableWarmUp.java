@@ -51,7 +51,7 @@ public final class TableWarmUp {
         CompletableFuture<OffsetChanges.Page> page =
                 offsets.serve(new ChangesRequest(NAME, NAME, SLAVE_ID, Revision.NONE, 0, 0), OffsetFeed.Changes::page);
         offsets.step();
-        ChangesReply.parse(new ChangesReply(page.join(), "", "", 0).toBytes());
+        ChangesReply.parse(new ChangesReply(page.join(), 0).toBytes());
         return joined;
     }
 

@@ -8,7 +8,6 @@ import io.mqcontroller.agent.companion.KillDecision.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
@@ -17,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 @NullMarked
 class KillDecisionTest {
-    private static final Optional<Boolean> DISPENSABLE = Optional.of(true);
-    private static final Optional<Boolean> NEEDED = Optional.of(false);
+    private static final boolean DISPENSABLE = true;
+    private static final boolean NEEDED = false;
 
     private final KillDecision decision = new KillDecision();
 
@@ -53,11 +52,6 @@ class KillDecisionTest {
         assertEquals(1, checks.get(), "checked during the election");
         assertEquals(Verdict.KILL, decision.decide(100, true, DISPENSABLE, waitsForDisk));
         assertEquals(1, checks.get());
-    }
-
-    @Test
-    void anOlderLeaderIsNoObstacle() {
-        assertEquals(Verdict.KILL, decision.decide(0, true, Optional.empty(), () -> false));
     }
 
     @Test

@@ -43,6 +43,7 @@ class StandstillWatchTest {
     @BeforeEach
     void begin() throws IOException {
         controller = new FakeController();
+        controller.assess(List.of(1L));
         broker = new ProcessBuilder("sleep", "60").start();
         Path file = Pulse.newFile();
         pulse = Pulse.open(file);

@@ -115,7 +115,7 @@ class FormerMembersTest {
     }
 
     @Test
-    void anOlderLeaderEndsTheWithholdingWithItsNextLease() {
+    void aLeaderThatRecordedNoFormerMemberEndsTheWithholdingWithItsNextLease() {
         loseTheLastSlave();
         agent.lease(2_000);
 

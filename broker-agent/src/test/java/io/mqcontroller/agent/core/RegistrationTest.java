@@ -162,7 +162,6 @@ class RegistrationTest {
         assertFalse(agent.done().is(AgentState.REJECTED).isWritable());
     }
 
-    /** An older leader accepts the heartbeats of a displaced broker while its copy is silent. */
     @Test
     void roleThatIsRecordedForAnotherAddressIsNeverTaken() {
         agent.registered(view(2, 5, 8, 1, 2)).done().promiseOver().heartbeat();

@@ -150,11 +150,6 @@ final class MetadataLink
     }
 
     @Override
-    public void onVersions(String topics, String groups) {
-        // Only an older agent's versions matter.
-    }
-
-    @Override
     public void onNewHistory() {
         compared = table.refresh();
     }

@@ -262,7 +262,7 @@ final class SimMetadata {
         }
         offsetRequests.put(request.brokerId(), new OffsetRequest(slave, life));
         return offsetFeed.serve(
-                request, found -> Optional.of(reading(new ChangesReply(found.page(), "", "", found.handOver()))));
+                request, found -> Optional.of(reading(new ChangesReply(found.page(), found.handOver()))));
     }
 
     OffsetFollower.Reading<Map<String, Map<Integer, Long>>, SimOffsets.Progress> allOffsets() {

@@ -138,7 +138,7 @@ public final class Simulation {
     }
 
     /**
-     * Makes all agents older ones, which replicate neither tables nor offsets. Their requests would shift the random delays of all other
+     * Keeps all agents from replicating tables and offsets. Their requests would shift the random delays of all other
      * messages, so a seed that was recorded without them needs this to repeat its faults.
      */
     Simulation withoutMetadata() {

@@ -92,7 +92,7 @@ class OffsetChangesTest {
             boolean complete;
             do {
                 OffsetChanges.Page page = ChangesReply.parse(
-                                new ChangesReply(small.since(known), "1/2/3", "4/5/6", 7).toBytes())
+                                new ChangesReply(small.since(known), 7).toBytes())
                         .offsets();
                 if (page.revision().history() != known.history()) {
                     pairs = new HashSet<>();
@@ -123,8 +123,6 @@ class OffsetChangesTest {
         assertEquals(question, ChangesRequest.parse(question.toBytes()));
         ChangesReply answer = new ChangesReply(
                 new OffsetChanges.Page(new Revision(-5, 7), Map.of("t@g", Map.of(0, 1L, 3, 1L << 40)), false),
-                "1/2/3",
-                "4/5/6",
                 -7);
         assertEquals(answer, ChangesReply.parse(answer.toBytes()));
         assertThrows(IllegalArgumentException.class, () -> ChangesReply.parse(new byte[] {1, 2, 3}));

@@ -165,7 +165,7 @@ class OffsetFollowerTest
         OffsetChanges.Page page =
                 new OffsetChanges.Page(new Revision(history, mastersEnd), Map.of("t@g", Map.of(0, mastersEnd)), true);
         response.complete(Optional.of(new OffsetFollower.Reading<>(
-                new ChangesReply(page, "", "", mastersHandOver), mastersEnd, mastersEnd, promotedEpoch)));
+                new ChangesReply(page, mastersHandOver), mastersEnd, mastersEnd, promotedEpoch)));
         stepUntilRequested();
     }
 
@@ -251,9 +251,6 @@ class OffsetFollowerTest
     public BooleanSupplier compareNow() {
         return () -> compared;
     }
-
-    @Override
-    public void onVersions(String topics, String groups) {}
 
     @Override
     public void onNewHistory() {}

@@ -59,7 +59,7 @@ class TableFormatsGoldenTest {
         Map<String, Map<Integer, Long>> changed =
                 Map.of("T@committed", Map.of(6, 7L), "reset T@rewound", Map.of(8, 9L));
         ChangesReply reply = new ChangesReply(
-                new OffsetChanges.Page(new Revision(2, 3), changed, true), "topics-version", "groups-version", 4);
+                new OffsetChanges.Page(new Revision(2, 3), changed, true), 4);
 
         assertEquals(request, ChangesRequest.parse(request.toBytes()));
         assertEquals(reply, ChangesReply.parse(reply.toBytes()));

@@ -12,7 +12,7 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
 
 /**
  * Asks a replica at its registered address whether it authenticates for replication, and responds to that question. A connection's own
- * claim to be an older broker proves nothing.
+ * claim to have no credentials proves nothing.
  */
 public record CredentialsQuestion(BrokerCredentials own, ReplicationTlsMode tls) implements NettyRequestProcessor {
     private static final String FIELD = "authenticates";
@@ -23,7 +23,7 @@ public record CredentialsQuestion(BrokerCredentials own, ReplicationTlsMode tls)
     /** Says what a replica can do. */
     public enum Answer {
         AUTHENTICATES,
-        /** It has an older agent, or no credentials. */
+        /** It has no agent, or no credentials. */
         CANNOT_AUTHENTICATE,
         NONE
     }
@@ -47,7 +47,7 @@ public record CredentialsQuestion(BrokerCredentials own, ReplicationTlsMode tls)
         }
     }
 
-    /** What a {@link ReplicationProbe} has to name; empty if the agent is too old for one. */
+    /** What a {@link ReplicationProbe} has to name; empty for an unmodified broker. */
     public static OptionalLong processIn(RemotingCommand response) {
         String process =
                 response.getExtFields() == null ? null : response.getExtFields().get(PROCESS_FIELD);

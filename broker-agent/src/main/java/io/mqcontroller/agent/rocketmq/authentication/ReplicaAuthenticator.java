@@ -204,7 +204,7 @@ public sealed class ReplicaAuthenticator {
                 authenticating.remove(id);
                 yield Optional.empty();
             }
-            // An older agent may run behind a firewall; a replica that is down does not connect.
+            // An agent without credentials may run behind a firewall; a replica that is down does not connect.
             case NONE ->
                 replica.alive() && !authenticating.contains(id) ? Optional.empty() : Optional.of(Rejection.UNREACHABLE);
         };

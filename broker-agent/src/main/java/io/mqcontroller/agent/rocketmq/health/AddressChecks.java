@@ -67,7 +67,7 @@ final class AddressChecks {
         this.probe = probe;
     }
 
-    /** An older agent would take the probe of its replication port for a slave, so only its client port is tried. */
+    /** An unmodified broker would take the probe of its replication port for a slave, so only its client port is tried. */
     Optional<CheckFailure> ofReplica(ReplicaView replica) {
         String address = replica.address();
         try {

@@ -117,7 +117,6 @@ public final class LogAlignment {
         }
         // The master's file may expire meanwhile, so its beginning is read last.
         if (last.isPresent() && !hasSameHeader(last.getAsLong()) && last.getAsLong() >= master.begin()) {
-            // Controllers and mqctl up to 0.6.0 know no codes, and search for the words before the colon.
             throw new ImpossibleException(
                     Unfitness.Code.LOG_FOREIGN,
                     "its commit log has another history than its master's: their epochs agree, but the"
@@ -239,7 +238,7 @@ public final class LogAlignment {
         if (keep < firstSent && (keep > 0 || master.begin() < firstSent)) {
             throw new ImpossibleException(
                     "its master cannot send the messages from before controller mode (offsets " + keep + " to "
-                            + firstSent + "): it has no agent, or an older one. Restart it with this release's agent");
+                            + firstSent + "): it has no agent. Restart it with the agent");
         }
     }
 }

@@ -64,7 +64,7 @@ public final class ReplicaLog implements MasterLog {
         }
     }
 
-    /** One request, unless the broker has an older agent or none. */
+    /** One request, unless the broker has no agent. */
     @Override
     public Optional<Outline> outline() throws IOException, InterruptedException {
         return requestOutline(group.request(AgentRequest.LOG_STATE.code()));
@@ -189,7 +189,7 @@ public final class ReplicaLog implements MasterLog {
                 : table(RemotingCommand.createRequestCommand(RequestCode.GET_BROKER_RUNTIME_INFO, null));
     }
 
-    /** The state of the log; empty if the broker has no agent that tells it. */
+    /** The state of the log; empty if the broker has no agent. */
     private Optional<Map<String, String>> askAgent(RemotingCommand request) throws IOException, InterruptedException {
         try {
             return Optional.of(table(request));

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Maps each locked queue to the time since its last renewal, so that a promotion does not renew a dead consumer's lock. It is apart from
- * the {@link QueueLockTable}, whose values an older agent takes for client ids.
+ * the {@link QueueLockTable}, whose values are client ids alone.
  *
  * <p>An age is rounded down, and does not grow on a slave. A lock can thus expire late, but never early.
  */

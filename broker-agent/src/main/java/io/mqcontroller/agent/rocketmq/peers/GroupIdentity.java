@@ -24,15 +24,13 @@ public record GroupIdentity(String cluster, String brokerName) {
         return request;
     }
 
-    /** Rejects the requests for another group before they reach the processor. Older agents name none, and are served. */
+    /** Rejects the requests that do not name this group before they reach the processor. */
     public NettyRequestProcessor guard(NettyRequestProcessor processor) {
         return new NettyRequestProcessor() {
             @Override
             public RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request) throws Exception {
                 Map<String, String> fields = request.getExtFields() == null ? Map.of() : request.getExtFields();
-                GroupIdentity wanted = new GroupIdentity(
-                        fields.getOrDefault(CLUSTER_FIELD, cluster), fields.getOrDefault(GROUP_FIELD, brokerName));
-                return wanted.equals(GroupIdentity.this)
+                return cluster.equals(fields.get(CLUSTER_FIELD)) && brokerName.equals(fields.get(GROUP_FIELD))
                         ? processor.processRequest(ctx, request)
                         : RemotingCommand.createResponseCommand(
                                 ResponseCode.SYSTEM_ERROR, "this broker belongs to the group " + GroupIdentity.this);

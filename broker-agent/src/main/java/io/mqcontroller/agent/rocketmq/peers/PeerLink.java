@@ -11,7 +11,7 @@ final class PeerLink {
     /** After a partition, TCP would repeat its packets only minutes later. A new connection needs a second. */
     static final long DEAD_AFTER_MS = 2_500;
 
-    /** A master takes a slave for an unmodified broker if it requests no table within 3 s of connecting for the commit log. */
+    /** Bounds how late a slave notices that its master is back, while changes there wait for that slave. */
     static final long MAX_PAUSE_MS = 1_000;
 
     /** The pause is this fraction of the outage so far, so that a short one is hardly prolonged. */

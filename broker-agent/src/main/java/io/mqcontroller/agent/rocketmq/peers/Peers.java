@@ -154,8 +154,8 @@ public final class Peers {
     }
 
     /**
-     * Whether the response may come from an unmodified broker, or from an agent that is too old for the request. From 5.5.1 on, authorization
-     * rejects every unknown code. If a permission is really missing, RocketMQ's own requests fail next.
+     * Whether the response may come from an unmodified broker. From 5.5.1 on, authorization rejects every unknown code.
+     * If a permission is really missing, RocketMQ's own requests fail next.
      */
     public static boolean lacksSupport(RemotingCommand response) {
         return response.getCode() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED

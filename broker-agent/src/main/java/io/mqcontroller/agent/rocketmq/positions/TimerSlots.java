@@ -20,7 +20,7 @@ record TimerSlots(long windowMs, long precisionMs) {
         return new TimerSlots(ServiceInternals.windowMs(timer), timer.getPrecisionMs());
     }
 
-    /** How much later than this slot RocketMQ's own may be, on an unmodified master or under an older agent. */
+    /** How much later than this slot RocketMQ's own may be, if an unmodified master or an agent before 0.7.0 has scheduled the message. */
     long slackMs() {
         return floor(Math.min(MAX_SLACK_MS, windowMs / 6));
     }

@@ -147,8 +147,7 @@ public final class CompanionMain {
                     start("lost-calls", () -> handOver(calls.lostAt(Clock.monotonicMs()), report));
                 }
                 // A client that waits in vain has no time left for another group.
-                boolean successorLikely = Clock.msSince(beganNanos) < ELECTION_MS
-                        && report.isDispensable().orElse(true);
+                boolean successorLikely = Clock.msSince(beganNanos) < ELECTION_MS && !report.isNeeded();
                 if (relayMs > 0 && (master.isPresent() || successorLikely)) {
                     ports.take();
                 } else {

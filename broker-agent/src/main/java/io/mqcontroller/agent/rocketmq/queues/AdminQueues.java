@@ -27,7 +27,7 @@ import org.apache.rocketmq.remoting.protocol.header.QueryConsumeQueueRequestHead
 import org.apache.rocketmq.store.DefaultMessageStore;
 
 /**
- * Reads the queues of a master that has no agent, or an older one, with RocketMQ's requests for administration. It takes up to four
+ * Reads the queues of a master that has no agent, with RocketMQ's requests for administration. It takes up to four
  * requests for each queue, so a slave does it once, when it begins to follow. That heals the slave before a rolling upgrade or a
  * migration makes it master. Each call blocks; for one thread.
  */

@@ -13,7 +13,6 @@ import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
-import org.apache.rocketmq.remoting.protocol.DataVersion;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
@@ -84,12 +83,7 @@ final class ChangesServer implements NettyRequestProcessor {
 
     private RemotingCommand responseWith(OffsetFeed.Changes changes) {
         RemotingCommand response = RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
-        response.setBody(new ChangesReply(
-                        changes.page(),
-                        text(broker.getTopicConfigManager().getDataVersion()),
-                        text(broker.getSubscriptionGroupManager().getDataVersion()),
-                        changes.handOver())
-                .toBytes());
+        response.setBody(new ChangesReply(changes.page(), changes.handOver()).toBytes());
         MasterProgress.of(broker, promotedEpoch).addTo(response);
         return response;
     }
@@ -100,10 +94,5 @@ final class ChangesServer implements NettyRequestProcessor {
         }
         LOG.warn("agent: cannot compare the broker metadata for replica " + slave, failure);
         return RemotingCommand.createResponseCommand(ResponseCode.SYSTEM_ERROR, failure.toString());
-    }
-
-    /** Older agents copy a whole table when its version differs from theirs. */
-    private static String text(DataVersion version) {
-        return version.getStateVersion() + "/" + version.getTimestamp() + "/" + version.getCounter();
     }
 }

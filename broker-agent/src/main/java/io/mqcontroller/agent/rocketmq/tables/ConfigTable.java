@@ -39,7 +39,7 @@ abstract class ConfigTable<V> implements StockTable<V> {
         this.files = files;
     }
 
-    /** Name servers and older slaves notice a change only by the version. */
+    /** Name servers and unmodified slaves notice a change only by the version. */
     static void advance(DataVersion version) {
         version.nextVersion(version.getStateVersion());
     }

@@ -37,21 +37,18 @@ record MasterOffsets(MasterRequests master, long slaveId, ProgressTables progres
         GroupIdentity group = master.group();
         ChangesRequest request =
                 new ChangesRequest(group.cluster(), group.brokerName(), slaveId, known, handOver, waitMs);
-        return master.call(AgentRequest.METADATA_CHANGES, request.toBytes(), this::decode)
-                .thenCompose(reading -> reading);
+        return master.call(AgentRequest.METADATA_CHANGES, request.toBytes(), this::decode);
     }
 
-    private CompletableFuture<Optional<OffsetFollower.Reading<ChangesReply, ProgressTables.Reading>>> decode(
-            RemotingCommand response) throws IOException {
+    private Optional<OffsetFollower.Reading<ChangesReply, ProgressTables.Reading>> decode(RemotingCommand response)
+            throws IOException {
         if (Peers.lacksSupport(response)) {
-            return CompletableFuture.completedFuture(Optional.empty());
+            return Optional.empty();
         }
         ChangesReply reply = ChangesReply.parse(master.bodyOf(response));
-        return MasterProgress.in(response)
-                .map(sent -> CompletableFuture.completedFuture(new OffsetFollower.Reading<>(
-                        reply, progress.readFrom(sent), sent.logEnd(), sent.promotedEpoch())))
-                .orElseGet(() -> withProgress(reply))
-                .thenApply(Optional::of);
+        MasterProgress sent = MasterProgress.in(response);
+        return Optional.of(
+                new OffsetFollower.Reading<>(reply, progress.readFrom(sent), sent.logEnd(), sent.promotedEpoch()));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.Map;
@@ -46,20 +47,22 @@ record MasterProgress(String delayOffsets, Optional<TimerCheckpoint> timer, long
         response.addExtField(PROMOTED_EPOCH, Integer.toString(promotedEpoch));
     }
 
-    /** Empty for the response of an older agent. */
-    static Optional<MasterProgress> in(RemotingCommand response) {
+    static MasterProgress in(RemotingCommand response) throws IOException {
         Map<String, String> fields = response.getExtFields() == null ? Map.of() : response.getExtFields();
-        String delays = fields.getOrDefault(DELAY_OFFSETS, "");
-        String end = fields.get(LOG_END);
-        if (delays.isBlank() || end == null) {
-            return Optional.empty();
-        }
-        return Optional.of(new MasterProgress(
-                delays,
+        return new MasterProgress(
+                required(fields, DELAY_OFFSETS),
                 Optional.ofNullable(fields.get(TIMER))
                         .map(text -> TimerCheckpoint.decode(
                                 ByteBuffer.wrap(Base64.getDecoder().decode(text)))),
-                Long.parseLong(end),
-                Integer.parseInt(fields.getOrDefault(PROMOTED_EPOCH, "0"))));
+                Long.parseLong(required(fields, LOG_END)),
+                Integer.parseInt(required(fields, PROMOTED_EPOCH)));
+    }
+
+    private static String required(Map<String, String> fields, String name) throws IOException {
+        String value = fields.getOrDefault(name, "");
+        if (value.isBlank()) {
+            throw new IOException("the master's response has no " + name + "; upgrade its agent to 0.7.0 or later");
+        }
+        return value;
     }
 }

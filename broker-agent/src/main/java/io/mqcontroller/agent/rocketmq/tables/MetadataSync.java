@@ -53,7 +53,6 @@ final class MetadataSync implements OffsetFollower.OtherTables {
     private final Job timerMetrics;
     private final RoleTerm term = new RoleTerm();
     private final Supplier<BooleanSupplier> compareQueues;
-    private String versions = "";
     private CompletableFuture<Void> topicsAndGroups = new CompletableFuture<>();
 
     MetadataSync(
@@ -182,15 +181,6 @@ final class MetadataSync implements OffsetFollower.OtherTables {
                 .map(TableFollower::refresh)
                 .toList();
         return () -> queues.getAsBoolean() && complete() && copies.stream().allMatch(CompletableFuture::isDone);
-    }
-
-    @Override
-    public void onVersions(String topicsVersion, String groupsVersion) {
-        String now = topicsVersion + " " + groupsVersion;
-        if (!now.equals(versions)) {
-            versions = now;
-            tables.values().forEach(TableFollower::onMasterChanged);
-        }
     }
 
     @Override

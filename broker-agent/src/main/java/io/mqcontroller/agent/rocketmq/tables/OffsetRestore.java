@@ -86,7 +86,7 @@ record OffsetRestore(BrokerController broker, BooleanSupplier mayHaveLost) imple
     }
 
     private static byte[] encode(Map<String, Map<Integer, Long>> pairs) {
-        return new ChangesReply(new OffsetChanges.Page(Revision.NONE, pairs, true), "", "", 0).toBytes();
+        return new ChangesReply(new OffsetChanges.Page(Revision.NONE, pairs, true), 0).toBytes();
     }
 
     private static Map<String, Map<Integer, Long>> decode(byte[] body) {

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
 import org.jspecify.annotations.NullMarked;
 
-/** Adapts a table that RocketMQ itself serves as a whole, so it can also be copied from an older agent or an unmodified broker. */
+/** Adapts a table that RocketMQ itself serves as a whole, so it can also be copied from an unmodified broker. */
 @NullMarked
 interface StockTable<V> extends Table<V> {
     /** Empty: the master has no such table, and the one here stays. */

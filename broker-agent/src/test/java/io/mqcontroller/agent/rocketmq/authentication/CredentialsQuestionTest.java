@@ -6,6 +6,7 @@ import io.mqcontroller.agent.rocketmq.authentication.CredentialsQuestion.Answer;
 import io.mqcontroller.agent.rocketmq.peers.FakePeers;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.runtime.ControllerAccess.User;
+import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.proto.config.ReplicationTlsMode;
 import io.netty.channel.ChannelHandlerContext;
 import java.net.InetAddress;
@@ -41,7 +42,7 @@ class CredentialsQuestionTest {
 
     /** The second response is that of RocketMQ 5.5.1 with authorization. */
     @Test
-    void anOlderAgentCannotAuthenticate() {
+    void anUnmodifiedBrokerCannotAuthenticate() {
         for (int code : List.of(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, ResponseCode.NO_PERMISSION)) {
             assertEquals(
                     Answer.CANNOT_AUTHENTICATE,
@@ -74,6 +75,12 @@ class CredentialsQuestionTest {
 
         response.setCode(ResponseCode.NO_PERMISSION);
         assertEquals(Optional.empty(), questions.replicationAddress("replica"));
+    }
+
+    @Test
+    void aRequestThatNamesNoGroupIsRejected() throws Exception {
+        RemotingCommand request = RemotingCommand.createRequestCommand(AgentRequest.AUTHENTICATES.code(), null);
+        assertEquals(ResponseCode.SYSTEM_ERROR, agent(GROUP).processRequest(null, request).getCode());
     }
 
     @Test

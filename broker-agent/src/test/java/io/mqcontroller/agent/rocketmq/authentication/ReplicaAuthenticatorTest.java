@@ -193,7 +193,7 @@ class ReplicaAuthenticatorTest {
     }
 
     @Test
-    void anOlderAgentBehindAFirewallIsAdmittedWhileItIsAlive() throws IOException {
+    void anAgentWithoutCredentialsBehindAFirewallIsAdmittedWhileItIsAlive() throws IOException {
         answer = Answer.NONE;
         assertEquals(ADMITTED, verdict(2));
         view = List.of(ReplicaViews.of(2, HERE, "", false, true));

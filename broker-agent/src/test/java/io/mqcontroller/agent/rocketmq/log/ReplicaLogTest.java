@@ -85,8 +85,8 @@ class ReplicaLogTest {
     }
 
     @Test
-    void anOlderAgentIsAskedForItsEpochsOnlyWhenItIsMaster() throws Exception {
-        ReplicaLog log = logOfBrokerThatKnows(AgentRequest.LOG_STATE.code());
+    void aBrokerWithoutAnAgentIsAskedForItsEpochsOnlyWhenItIsMaster() throws Exception {
+        ReplicaLog log = logOfBrokerThatKnows(RequestCode.GET_BROKER_RUNTIME_INFO);
         reported.putAll(Map.of("mappedFileSizeCommitLog", "1024", "brokerActive", "false"));
         assertTrue(log.outline().isEmpty());
         reported.put("brokerActive", "true");
@@ -94,7 +94,9 @@ class ReplicaLogTest {
         assertEquals(
                 List.of(
                         AgentRequest.LOG_STATE.code(),
+                        RequestCode.GET_BROKER_RUNTIME_INFO,
                         AgentRequest.LOG_STATE.code(),
+                        RequestCode.GET_BROKER_RUNTIME_INFO,
                         RequestCode.GET_BROKER_EPOCH_CACHE),
                 asked);
     }

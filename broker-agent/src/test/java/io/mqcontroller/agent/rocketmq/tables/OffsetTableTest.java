@@ -48,7 +48,7 @@ class OffsetTableTest {
         }
 
         byte[] reply(Revision since) {
-            return new ChangesReply(changes.since(since), "", "", 0).toBytes();
+            return new ChangesReply(changes.since(since), 0).toBytes();
         }
 
         void lead() {
@@ -127,7 +127,7 @@ class OffsetTableTest {
     }
 
     @Test
-    void anOlderAgentSeesAResetAsAnOffset() throws Exception {
+    void aResetIsAlsoReplicatedAsAnOffset() throws Exception {
         first.offsets.commitOffset("", "g", "t", 0, 50);
         first.offsets.assignResetOffset("t", "g", 0, 7);
         assertEquals(

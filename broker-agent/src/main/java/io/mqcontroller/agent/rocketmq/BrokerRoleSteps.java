@@ -4,12 +4,12 @@ import io.mqcontroller.agent.jobs.Job;
 import io.mqcontroller.agent.rocketmq.fencing.MasterServices;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.RouteHandover;
+import io.mqcontroller.agent.rocketmq.peers.NameServers;
 import io.mqcontroller.agent.rocketmq.replication.StoreRoleSwitch;
 import io.mqcontroller.agent.rocketmq.routes.VirtualIp;
 import io.mqcontroller.agent.spi.MasterRole;
 import java.util.Optional;
 import org.apache.rocketmq.broker.BrokerController;
-import org.apache.rocketmq.common.BrokerConfig;
 
 /** Carries out the broker's half of a role switch, in the order that {@link StoreRoleSwitch} gives. */
 record BrokerRoleSteps(
@@ -64,12 +64,8 @@ record BrokerRoleSteps(
     public void withdraw() {
         broker.getReplicasManager().setFenced(true);
         virtualIp.letGo();
-        BrokerConfig config = broker.getBrokerConfig();
-        broker.getBrokerOuterAPI()
-                .unregisterBrokerAll(
-                        config.getBrokerClusterName(),
-                        virtualIp.ownAddress(),
-                        config.getBrokerName(),
-                        config.getBrokerId());
+        new NameServers(broker)
+                .unregisterEverywhere(
+                        virtualIp.ownAddress(), broker.getBrokerConfig().getBrokerId());
     }
 }

@@ -373,7 +373,8 @@ public final class ControllerCodec {
 
     private static Candidacy.Builder candidacy(ReplicaDescription replica, String ownAddress) {
         // A master that needs no slave accepts writes sooner if it begins alone.
-        boolean needsSlaves = replica.durability().allAck() && replica.durability().minInSyncReplicas() > 1;
+        boolean needsSlaves =
+                replica.durability().allAck() && replica.durability().minInSyncReplicas() > 1;
         Candidacy.Builder candidacy = Candidacy.newBuilder()
                 .setAwaitsLease(true)
                 .setStaysElectable(replica.staysElectable())

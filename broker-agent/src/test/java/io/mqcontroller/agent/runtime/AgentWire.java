@@ -18,7 +18,8 @@ public final class AgentWire {
     /** Encodes a request of a broker that reports only this about its store. */
     public static ClientFrame frame(
             AgentConfig config, LogExtent log, Durability durability, ControllerRequest request) {
-        return new ControllerCodec(config, () -> DescribedBroker.plain(DescribedBroker.RELEASE, durability, log)).frame(1, request);
+        return new ControllerCodec(config, () -> DescribedBroker.plain(DescribedBroker.RELEASE, durability, log))
+                .frame(1, request);
     }
 
     public static ControllerAnswer answer(ServerFrame frame) {

@@ -229,7 +229,8 @@ class BrokerAgentTest {
         AgentConfig config = AgentConfig.of(
                 new AgentConfig.Host("c", "b", "127.0.0.1:10911", "127.0.0.1:10912", folder.resolve("brokerIdentity")),
                 properties);
-        agent = new BrokerAgent(config, broker, permit, () -> controllers, ControllerAccess.PLAIN, new PrintingListener());
+        agent = new BrokerAgent(
+                config, broker, permit, () -> controllers, ControllerAccess.PLAIN, new PrintingListener());
         agent.start();
     }
 

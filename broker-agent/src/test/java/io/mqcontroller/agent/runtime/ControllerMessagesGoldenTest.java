@@ -185,7 +185,7 @@ class ControllerMessagesGoldenTest {
                         VIEW, 5, AckRule.WEAKER, Optional.of(new HandOverOrder(6, 7, 8, 9, 10)), false, 0),
                 answer("heartbeat {" + GROUP
                         + "lease_ms: 5 ack_rule: WEAKER hand_over { order: 6 to: 7 limit_ms: 8 max_lag_bytes: 9"
- + " prepare_ms: 10 } }"));
+                        + " prepare_ms: 10 } }"));
         assertEquals(
                 Optional.of(new ComparisonOrder(5, 6)),
                 ControllerCodec.comparisonOrder(frame("heartbeat { log_order { order: 5 newest_bytes: 6 } }")));

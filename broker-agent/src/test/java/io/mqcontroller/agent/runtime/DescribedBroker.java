@@ -23,8 +23,21 @@ final class DescribedBroker {
 
     /** Describes a healthy broker that has nothing else to report. */
     static ReplicaDescription plain(BrokerRelease release, Durability durability, LogExtent log) {
-        return new ReplicaDescription(release, durability, Map.of(), "", Optional.empty(), StoreCondition.HEALTHY, log, true,
-                Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), List.of(), List.of());
+        return new ReplicaDescription(
+                release,
+                durability,
+                Map.of(),
+                "",
+                Optional.empty(),
+                StoreCondition.HEALTHY,
+                log,
+                true,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of());
     }
 
     /**
@@ -53,7 +66,8 @@ final class DescribedBroker {
                 new LogExtent(41, 42, 43, flag.equals("tailKept")),
                 false,
                 Optional.empty(),
-                Optional.of(new LogComparison(log, 51, 52, Optional.of(53L), 54, 55, Optional.of(56L), "the damage", 57)),
+                Optional.of(
+                        new LogComparison(log, 51, 52, Optional.of(53L), 54, 55, Optional.of(56L), "the damage", 57)),
                 Optional.of("the saved tail"),
                 Optional.empty(),
                 List.of(),

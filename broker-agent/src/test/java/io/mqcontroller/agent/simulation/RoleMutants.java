@@ -110,7 +110,10 @@ final class RoleMutants {
                                 slave.brokerId(),
                                 slave.connected(),
                                 Math.max(slave.ackOffset(), report.maxOffset()),
-                                slave.learner(), true, -1, 0)
+                                slave.learner(),
+                                true,
+                                -1,
+                                0)
                         : slave)
                 .toList();
         return new AgentEvent.Tick(with(report, report.wantedAckRule(), slaves));

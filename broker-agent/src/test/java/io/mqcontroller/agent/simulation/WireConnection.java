@@ -110,7 +110,8 @@ final class WireConnection {
                         72,
                         false,
                         false,
-                        List.of(), List.of()),
+                        List.of(),
+                        List.of()),
                 request);
         if (beat == null) {
             return frame;

@@ -91,8 +91,7 @@ class OffsetChangesTest {
             }
             boolean complete;
             do {
-                OffsetChanges.Page page = ChangesReply.parse(
-                                new ChangesReply(small.since(known), 7).toBytes())
+                OffsetChanges.Page page = ChangesReply.parse(new ChangesReply(small.since(known), 7).toBytes())
                         .offsets();
                 if (page.revision().history() != known.history()) {
                     pairs = new HashSet<>();
@@ -122,8 +121,7 @@ class OffsetChangesTest {
         ChangesRequest question = new ChangesRequest("c", "b", 3, new Revision(-5, 6), -7, 500);
         assertEquals(question, ChangesRequest.parse(question.toBytes()));
         ChangesReply answer = new ChangesReply(
-                new OffsetChanges.Page(new Revision(-5, 7), Map.of("t@g", Map.of(0, 1L, 3, 1L << 40)), false),
-                -7);
+                new OffsetChanges.Page(new Revision(-5, 7), Map.of("t@g", Map.of(0, 1L, 3, 1L << 40)), false), -7);
         assertEquals(answer, ChangesReply.parse(answer.toBytes()));
         assertThrows(IllegalArgumentException.class, () -> ChangesReply.parse(new byte[] {1, 2, 3}));
         assertThrows(IllegalArgumentException.class, () -> ChangesRequest.parse(new byte[] {1, 2, 3}));

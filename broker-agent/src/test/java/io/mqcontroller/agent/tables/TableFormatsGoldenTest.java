@@ -58,8 +58,7 @@ class TableFormatsGoldenTest {
         ChangesRequest request = new ChangesRequest("the-cluster", "the-group", 1, new Revision(2, 3), 4, 5);
         Map<String, Map<Integer, Long>> changed =
                 Map.of("T@committed", Map.of(6, 7L), "reset T@rewound", Map.of(8, 9L));
-        ChangesReply reply = new ChangesReply(
-                new OffsetChanges.Page(new Revision(2, 3), changed, true), 4);
+        ChangesReply reply = new ChangesReply(new OffsetChanges.Page(new Revision(2, 3), changed, true), 4);
 
         assertEquals(request, ChangesRequest.parse(request.toBytes()));
         assertEquals(reply, ChangesReply.parse(reply.toBytes()));

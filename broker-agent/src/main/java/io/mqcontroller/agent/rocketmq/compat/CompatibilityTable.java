@@ -281,11 +281,6 @@ public final class CompatibilityTable {
         LITE_QUEUES(
                 LITE_SUBSCRIPTION, "liteTopicSet lmqSet", "Ljava/util/Set;", Feature.LITE_TOPICS, Trait.LITE_TOPICS),
         CONFIGURATION("broker/BrokerController", "configuration", type("remoting/Configuration")),
-        REGISTER(
-                "broker/out/BrokerOuterAPI",
-                "registerBroker",
-                "(Ljava/lang/String;ZI" + type("remoting/protocol/header/namesrv/RegisterBrokerRequestHeader") + "[B)"
-                        + type("remoting/protocol/namesrv/RegisterBrokerResult")),
         TLS_CONTEXT("remoting/netty/NettyRemotingAbstract", "sslContext", "Lio/netty/handler/ssl/SslContext;"),
         TLS_WATCHER(BROKER, "fileWatchService", type("srvutil/FileWatchService")),
         TLS_DETECTOR(SERVER, "tlsModeHandler", type(SERVER + "$TlsModeHandler"), Feature.TLS_ON_DEMAND),
@@ -504,6 +499,15 @@ public final class CompatibilityTable {
             constant(REQUESTS, "SET_MESSAGE_REQUEST_MODE", RequestCode.SET_MESSAGE_REQUEST_MODE),
             constant(REQUESTS, "GET_ALL_SUBSCRIPTIONGROUP_CONFIG", RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG),
             constant(REQUESTS, "GET_ROUTEINFO_BY_TOPIC", RequestCode.GET_ROUTEINFO_BY_TOPIC),
+            constant(REQUESTS, "REGISTER_BROKER", RequestCode.REGISTER_BROKER),
+            constant(REQUESTS, "UNREGISTER_BROKER", RequestCode.UNREGISTER_BROKER),
+            constant(REQUESTS, "REGISTER_TOPIC_IN_NAMESRV", RequestCode.REGISTER_TOPIC_IN_NAMESRV),
+            constant(REQUESTS, "GET_BROKER_MEMBER_GROUP", RequestCode.GET_BROKER_MEMBER_GROUP),
+            constant(REQUESTS, "GET_BROKER_CLUSTER_INFO", RequestCode.GET_BROKER_CLUSTER_INFO),
+            constant(
+                    "common/topic/TopicValidator",
+                    "SYNC_BROKER_MEMBER_GROUP_PREFIX",
+                    TopicValidator.SYNC_BROKER_MEMBER_GROUP_PREFIX),
             constant(REQUESTS, "GET_TOPIC_CONFIG", RequestCode.GET_TOPIC_CONFIG),
             constant(REQUESTS, "GET_BROKER_EPOCH_CACHE", RequestCode.GET_BROKER_EPOCH_CACHE),
             constant(REQUESTS, "EXCHANGE_BROKER_HA_INFO", RequestCode.EXCHANGE_BROKER_HA_INFO),

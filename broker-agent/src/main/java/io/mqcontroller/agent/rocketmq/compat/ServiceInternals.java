@@ -7,7 +7,6 @@ import io.mqcontroller.agent.rocketmq.compat.CompatibilityTable.Hidden;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -17,8 +16,6 @@ import org.apache.rocketmq.broker.processor.PopBufferMergeService;
 import org.apache.rocketmq.broker.processor.PopReviveService;
 import org.apache.rocketmq.broker.schedule.ScheduleMessageService;
 import org.apache.rocketmq.remoting.Configuration;
-import org.apache.rocketmq.remoting.protocol.header.namesrv.RegisterBrokerRequestHeader;
-import org.apache.rocketmq.remoting.protocol.namesrv.RegisterBrokerResult;
 import org.apache.rocketmq.store.timer.TimerCheckpoint;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
 import org.apache.rocketmq.store.timer.TimerRequest;
@@ -108,14 +105,5 @@ public final class ServiceInternals {
     public static void clear(PopBufferMergeService popped) {
         ((Map<?, ?>) get(Hidden.POPPED, popped)).clear();
         ((Map<?, ?>) get(Hidden.POPPED_OFFSETS, popped)).clear();
-    }
-
-    /** Registers with one name server, and throws {@link IllegalStateException} if that fails. */
-    public static RegisterBrokerResult register(
-            BrokerController broker, String nameServer, RegisterBrokerRequestHeader header, byte[] body) {
-
-        int timeoutMs = broker.getBrokerConfig().getRegisterBrokerTimeoutMills();
-        return (RegisterBrokerResult) Objects.requireNonNull(HiddenAccess.resultOf(
-                Hidden.REGISTER, broker.getBrokerOuterAPI(), nameServer, /* oneway */ false, timeoutMs, header, body));
     }
 }

@@ -236,9 +236,8 @@ public final class LogAlignment {
             throws IOException, InterruptedException, ImpossibleException {
         long firstSent = theirs.starts().isEmpty() ? 0 : theirs.starts().get(0).offset();
         if (keep < firstSent && (keep > 0 || master.begin() < firstSent)) {
-            throw new ImpossibleException(
-                    "its master cannot send the messages from before controller mode (offsets " + keep + " to "
-                            + firstSent + "): it has no agent. Restart it with the agent");
+            throw new ImpossibleException("its master cannot send the messages from before controller mode (offsets "
+                    + keep + " to " + firstSent + "): it has no agent. Restart it with the agent");
         }
     }
 }

@@ -46,6 +46,11 @@ public final class Peers {
         public String why() {
             return why;
         }
+
+        /** A failed connection has a cause, and a missing response has none. */
+        boolean isTimeout() {
+            return getCause() == null;
+        }
     }
 
     /** Reports a response other than success. */
@@ -88,7 +93,7 @@ public final class Peers {
         return send(address, request, timeoutMs, linkTo(address));
     }
 
-    /** Never closes the connection, because a name server would then drop this broker's routes. */
+    /** Leaves it to the caller to close the connection, because a name server then drops this broker's routes. */
     public CompletableFuture<RemotingCommand> callNameServer(String address, RemotingCommand request, long timeoutMs) {
         return send(address, request, timeoutMs, new PeerLink(Long.MAX_VALUE));
     }
@@ -103,7 +108,7 @@ public final class Peers {
         Future<?> deadline = JobKind.CALL_DEADLINE.executeAfter(timeoutMs, () -> {
             result.completeExceptionally(new UnreachableException(address, "no response within " + timeoutMs + " ms"));
             if (link.onTimeout(sentMs, nowMs.getAsLong())) {
-                client.get().closeChannels(List.of(address));
+                disconnect(address);
             }
         });
         // RocketMQ notices its own timeout up to 2 s late, and by the wall clock.
@@ -122,6 +127,10 @@ public final class Peers {
             result.completeExceptionally(cause);
         });
         return result;
+    }
+
+    void disconnect(String address) {
+        client.get().closeChannels(List.of(address));
     }
 
     private synchronized PeerLink linkTo(String address) {

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.process;
 
 import io.mqcontroller.agent.jobs.Wait;
+import io.mqcontroller.agent.rocketmq.peers.NameServers;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -9,10 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.apache.rocketmq.broker.BrokerController;
-import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.common.MixAll;
-import org.apache.rocketmq.remoting.exception.RemotingException;
 
 /**
  * Starts RocketMQ's proxy in the process of the broker. It serves its clients as a proxy of the cluster, and not of this
@@ -61,23 +60,20 @@ public final class ProxyInProcess {
 
     /** The proxy creates a topic when it starts. If no master takes it, the proxy exits the process, and the broker with it. */
     private static void awaitMaster(BrokerController broker) throws InterruptedException {
-        if (!hasMaster(broker)) {
+        NameServers nameServers = new NameServers(broker);
+        String cluster = broker.getBrokerConfig().getBrokerClusterName();
+        if (!hasMaster(nameServers, cluster)) {
             System.out.println("mqbroker: the proxy starts when the name servers know a master of this cluster");
             do {
                 Wait.pause(POLL_MS);
-            } while (!hasMaster(broker));
+            } while (!hasMaster(nameServers, cluster));
         }
     }
 
-    private static boolean hasMaster(BrokerController broker) throws InterruptedException {
-        String cluster = broker.getBrokerConfig().getBrokerClusterName();
-        try {
-            return broker.getBrokerOuterAPI().getBrokerClusterInfo().getBrokerAddrTable().values().stream()
-                    .anyMatch(group -> cluster.equals(group.getCluster())
-                            && group.getBrokerAddrs().containsKey(MixAll.MASTER_ID));
-        } catch (RemotingException | MQBrokerException unavailable) {
-            return false;
-        }
+    private static boolean hasMaster(NameServers nameServers, String cluster) throws InterruptedException {
+        return nameServers.allGroups().stream()
+                .anyMatch(group -> cluster.equals(group.getCluster())
+                        && group.getBrokerAddrs().containsKey(MixAll.MASTER_ID));
     }
 
     private static Path defaults(String cluster) throws IOException {

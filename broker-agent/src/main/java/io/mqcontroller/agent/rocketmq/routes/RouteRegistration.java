@@ -1,9 +1,10 @@
 package io.mqcontroller.agent.rocketmq.routes;
 
-import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
 import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
+import io.mqcontroller.agent.rocketmq.peers.NameServers;
 import io.mqcontroller.agent.rocketmq.routes.ConfirmedRoutes.Registrant;
 import io.mqcontroller.agent.rocketmq.routes.ConfirmedRoutes.TopicRoute;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -15,13 +16,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.rocketmq.broker.BrokerController;
-import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.common.UtilAll;
 import org.apache.rocketmq.common.constant.PermName;
-import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.remoting.protocol.body.RegisterBrokerBody;
 import org.apache.rocketmq.remoting.protocol.body.TopicConfigAndMappingSerializeWrapper;
 import org.apache.rocketmq.remoting.protocol.body.TopicConfigSerializeWrapper;
@@ -35,13 +34,12 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class RouteRegistration {
-    private static final int SINGLE_TOPIC_TIMEOUT_MS = 3_000;
-
     private final BrokerController broker;
     private final BooleanSupplier stopped;
     private final Function<String, List<String>> replacedBy;
     private final Function<String, Optional<String>> tunnelTo;
     private final LongSupplier slaveId;
+    private final NameServers nameServers;
     private final NameServerCalls calls;
     private final AtomicLong lastVersionWallMs = new AtomicLong();
     /** By name server: the registered address, once those that it replaces are unregistered. */
@@ -60,6 +58,7 @@ public final class RouteRegistration {
         this.replacedBy = replacedBy;
         this.tunnelTo = tunnelTo;
         this.slaveId = slaveId;
+        nameServers = new NameServers(broker);
         calls = new NameServerCalls(broker);
     }
 
@@ -80,13 +79,12 @@ public final class RouteRegistration {
 
     /** Registers one topic, as {@code enableSingleTopicRegister} asks. */
     public void registerAlone(TopicConfig topic) {
-        BrokerConfig config = broker.getBrokerConfig();
         TopicConfig permitted = new TopicConfig(topic);
-        int allowed = config.getBrokerPermission();
+        int allowed = broker.getBrokerConfig().getBrokerPermission();
         if (!PermName.isReadable(allowed) || !PermName.isWriteable(allowed)) {
             permitted.setPerm(topic.getPerm() & allowed);
         }
-        broker.getBrokerOuterAPI().registerSingleTopicAll(config.getBrokerName(), permitted, SINGLE_TOPIC_TIMEOUT_MS);
+        nameServers.registerEverywhere(permitted);
     }
 
     /** Holds a copy of what one call registers. RocketMQ changes its table and version while the call waits for a name server. */
@@ -162,7 +160,7 @@ public final class RouteRegistration {
                 completed.put(address, sender.address());
             }
             return Optional.of(result);
-        } catch (IllegalStateException e) {
+        } catch (IOException | IllegalStateException e) {
             new BrokerLog().warn("the registration with the name server " + address + " failed", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -171,19 +169,20 @@ public final class RouteRegistration {
     }
 
     /** Prefers the companion's connection, which keeps the route if this process is killed. */
-    private RegisterBrokerResult deliver(String nameServer, Registrant sender, byte[] body) {
+    private RegisterBrokerResult deliver(String nameServer, Registrant sender, byte[] body)
+            throws IOException, InterruptedException {
         RegisterBrokerRequestHeader header = headerOf(sender, body);
         Optional<String> tunnel = tunnelTo.apply(nameServer);
         if (tunnel.isPresent()) {
             try {
-                return ServiceInternals.register(broker, tunnel.get(), header, body);
-            } catch (IllegalStateException e) {
+                return nameServers.register(tunnel.get(), header, body);
+            } catch (IOException e) {
                 if (!isCurrent(sender)) {
                     throw e;
                 }
             }
         }
-        return ServiceInternals.register(broker, nameServer, header, body);
+        return nameServers.register(nameServer, header, body);
     }
 
     /**
@@ -199,14 +198,8 @@ public final class RouteRegistration {
             }
             try {
                 // Name servers before 5.0 remove by id, so it must not be the master's.
-                broker.getBrokerOuterAPI()
-                        .unregisterBroker(
-                                nameServer,
-                                broker.getBrokerConfig().getBrokerClusterName(),
-                                replaced,
-                                broker.getBrokerConfig().getBrokerName(),
-                                slaveId.getAsLong());
-            } catch (RemotingException | MQBrokerException e) {
+                nameServers.unregister(nameServer, replaced, slaveId.getAsLong());
+            } catch (IOException e) {
                 new BrokerLog().warn("cannot unregister " + replaced + " from the name server " + nameServer, e);
                 return false;
             }

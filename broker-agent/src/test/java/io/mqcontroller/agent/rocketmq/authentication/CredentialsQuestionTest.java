@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.mqcontroller.agent.rocketmq.authentication.CredentialsQuestion.Answer;
 import io.mqcontroller.agent.rocketmq.peers.FakePeers;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
-import io.mqcontroller.agent.runtime.ControllerAccess.User;
 import io.mqcontroller.agent.runtime.AgentRequest;
+import io.mqcontroller.agent.runtime.ControllerAccess.User;
 import io.mqcontroller.proto.config.ReplicationTlsMode;
 import io.netty.channel.ChannelHandlerContext;
 import java.net.InetAddress;
@@ -80,7 +80,9 @@ class CredentialsQuestionTest {
     @Test
     void aRequestThatNamesNoGroupIsRejected() throws Exception {
         RemotingCommand request = RemotingCommand.createRequestCommand(AgentRequest.AUTHENTICATES.code(), null);
-        assertEquals(ResponseCode.SYSTEM_ERROR, agent(GROUP).processRequest(null, request).getCode());
+        assertEquals(
+                ResponseCode.SYSTEM_ERROR,
+                agent(GROUP).processRequest(null, request).getCode());
     }
 
     @Test

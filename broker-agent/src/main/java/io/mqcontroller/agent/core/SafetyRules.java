@@ -36,7 +36,7 @@ final class SafetyRules {
 
     /**
      * Whether an epoch may have been assigned, by what is known here. Epochs are finite, and the controllers can't follow a
-     * leap; any client of a broker can claim an epoch.
+     * leap; an epoch that a peer names is only a claim.
      */
     static boolean isBelievable(int claimedEpoch, int knownMasterEpoch) {
         return claimedEpoch - (long) knownMasterEpoch <= MAX_EPOCH_LEAP;

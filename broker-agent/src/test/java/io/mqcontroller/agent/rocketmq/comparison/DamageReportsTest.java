@@ -28,7 +28,7 @@ class DamageReportsTest {
     private final DamageReports damageReports = new DamageReports(GROUP, slaves, ownDamage::add);
 
     private RemotingCommand told(Map<String, String> fields) throws Exception {
-        RemotingCommand request = RemotingCommand.createRequestCommand(AgentRequest.DAMAGE_REPORT.code(), null);
+        RemotingCommand request = GROUP.request(AgentRequest.DAMAGE_REPORT.code());
         fields.forEach(request::addExtField);
         return GROUP.guard(damageReports).processRequest(null, request);
     }

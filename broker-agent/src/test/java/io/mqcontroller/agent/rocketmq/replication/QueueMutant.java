@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
-/** Switches off a part of the replication of queues on a {@link StoreReplica}. With all of them it behaves as an older agent. */
+/** Switches off a part of the replication of queues on a {@link StoreReplica}. With all of them it behaves as an unmodified broker. */
 enum QueueMutant {
     /** The slave takes its queues for equal without a response from the master. */
     NO_COMPARISON,

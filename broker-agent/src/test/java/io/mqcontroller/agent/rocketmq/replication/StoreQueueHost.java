@@ -37,7 +37,7 @@ final class StoreQueueHost implements QueueHost {
     volatile Set<QueueMutant> mutants = Set.of();
     /** Null: this broker follows none. */
     volatile StoreQueueHost master;
-    /** False: as an older agent, it knows only RocketMQ's own requests. */
+    /** False: as an unmodified broker, it knows only RocketMQ's own requests. */
     volatile boolean servesQueues = true;
     /** It replicates its log, but responds to no request. */
     volatile boolean silent;

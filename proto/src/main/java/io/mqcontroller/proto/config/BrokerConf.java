@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -13,7 +14,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * A broker's configuration file, read so that RocketMQ and the agent understand the same, and so that a broker that
@@ -142,23 +142,23 @@ public record BrokerConf(Properties properties, List<String> notices) {
      */
     private static Properties understood(Path file, byte[] bytes, Set<String> keys, String home, List<String> notices) {
         ConfigFile eightBit = ConfigFile.parse(ConfigFile.lines(FileText.ofLatin1(bytes)));
-        List<String> lines = ConfigFile.lines(FileText.of(bytes));
-        ConfigFile parsed = lines.stream().allMatch(FileText::isValid) ? ConfigFile.parse(lines) : eightBit;
+        FileText text = FileText.of(bytes);
+        // No store was created under a reading that loses bytes.
+        boolean lossless = Arrays.equals(text.withText(text.text()), bytes);
+        ConfigFile parsed = lossless ? ConfigFile.parse(ConfigFile.lines(text)) : eightBit;
+        notices.addAll(parsed.repeated());
         Properties utf8 = named(parsed, keys, home);
         Properties latin1 = named(eightBit, keys, home);
-        Properties literal = literal(bytes);
-        // A new replica needs the names that the others of its group have, and those may be unmodified brokers.
+        // A new replica needs the names that the unmodified brokers of its group have.
         Properties forNewStore = (Properties) utf8.clone();
         forNewStore.replaceAll((key, value) -> isAscii(value) ? value : latin1.getOrDefault(key, value));
-
-        Properties meant = bestFit(home, forNewStore, utf8, latin1);
-        Properties chosen = bestFit(home, meant, literal);
-        notices.addAll(parsed.repeated());
+        Properties meant = betterFit(forNewStore, utf8, home);
         if (!forNewStore.equals(utf8)) {
             notices.add(file + " has letters beyond ASCII and is read as "
-                    + (chosen.equals(utf8) ? "UTF-8, as this store has been used" : "ISO-8859-1, as RocketMQ reads it")
+                    + (meant.equals(utf8) ? "UTF-8, as this store has been used" : "ISO-8859-1, as RocketMQ reads it")
                     + "; written as \\uXXXX they are always the same");
         }
+        Properties literal = literal(bytes);
         List<String> differing = meant.stringPropertyNames().stream()
                 .filter(key -> !meant.getProperty(key).equals(literal.getProperty(key)))
                 .sorted()
@@ -167,17 +167,15 @@ public record BrokerConf(Properties properties, List<String> notices) {
         if (differing.isEmpty()) {
             return meant;
         }
+        Properties chosen = betterFit(meant, literal, home);
         notices.add("RocketMQ's own broker reads otherwise what " + file + " says of " + String.join(", ", differing)
                 + ": to it quotes, ~, comments after a value, letter case and byte-order marks matter"
                 + (chosen.equals(literal) ? ". This store has been used so, and it is read so here too" : ""));
         return chosen;
     }
 
-    private static Properties bestFit(String home, Properties... readings) {
-        return Stream.of(readings)
-                .distinct()
-                .reduce((best, next) -> fit(next, home) > fit(best, home) ? next : best)
-                .orElseThrow();
+    private static Properties betterFit(Properties preferred, Properties other, String home) {
+        return preferred.equals(other) || fit(preferred, home) >= fit(other, home) ? preferred : other;
     }
 
     private static boolean isAscii(Object value) {
@@ -199,17 +197,22 @@ public record BrokerConf(Properties properties, List<String> notices) {
         return properties;
     }
 
-    /** How surely the store that such a configuration names is this broker's: 2 by its name, 1 by its messages. */
+    /** Ranks the store that this reading names: by the names in its identity first, and then by whether it has a commit log. */
     private static int fit(Properties conf, String home) {
         try {
             StoreFiles store = StoreFiles.of(conf, home);
+            int byName = 0;
             if (Files.exists(store.identity())) {
-                String name =
-                        conf.getProperty("brokerClusterName", "DefaultCluster").strip() + "#"
-                                + conf.getProperty("brokerName", "").strip();
-                return Files.readString(store.identity()).startsWith(name) ? 2 : 0;
+                String cluster =
+                        conf.getProperty("brokerClusterName", "DefaultCluster").strip() + "#";
+                String name = conf.getProperty("brokerName", "").strip();
+                // Without a name, the broker takes that of its host.
+                if (!Files.readString(store.identity()).startsWith(name.isEmpty() ? cluster : cluster + name + "#")) {
+                    return 0;
+                }
+                byName = name.isEmpty() ? 2 : 4;
             }
-            return store.commitLogFileBytesInUse().isPresent() ? 1 : 0;
+            return byName + (store.commitLogFileBytesInUse().isPresent() ? 1 : 0);
         } catch (IOException | IllegalArgumentException e) {
             return 0;
         }

@@ -101,6 +101,26 @@ class BrokerConfTest {
     }
 
     @Test
+    void aNameThatOnlyBeginsLikeTheStoredOneDoesNotFit() throws IOException {
+        Files.writeString(folder.resolve("brokerIdentity"), "DefaultCluster#b # main#2");
+
+        BrokerConf conf = read("brokerName=b # main\nstorePathRootDir=" + folder + "\n");
+
+        assertEquals("b # main", conf.properties().getProperty("brokerName"));
+    }
+
+    @Test
+    void aCommitLogOutsideTheRootIsFoundAgain() throws IOException {
+        Files.writeString(folder.resolve("brokerIdentity"), "DefaultCluster#b#2");
+        Path log = Files.createDirectory(folder.resolve("log # disk"));
+        Files.write(log.resolve("0".repeat(20)), new byte[16]);
+
+        BrokerConf conf = read("brokerName=b\nstorePathRootDir=" + folder + "\nstorePathCommitLog=" + log + "\n");
+
+        assertEquals(log.toString(), conf.properties().getProperty("storePathCommitLog"));
+    }
+
+    @Test
     void aStoreIsFoundUnderEachPathThatAReadingHasGivenIt() throws IOException {
         assumeTrue(Charset.forName(System.getProperty("sun.jnu.encoding")).equals(StandardCharsets.UTF_8));
         for (String name : List.of("\u00c3\u00bc", "\u00fc", "\u00c3\u00bc # disk")) {

@@ -248,7 +248,10 @@ public final class FileQueueStore extends ConsumeQueueStore {
         }
     }
 
-    /** A crash or a skipped entry leaves such a file. RocketMQ would take its zeros for an entry, or fail to start. */
+    /**
+     * A crash or a skipped entry leaves such a file. RocketMQ would take its zeros for an entry, or fail to start. This is no step of
+     * the {@linkplain #recoverWith replay}, because RocketMQ's own recovery reads the file first.
+     */
     private void deleteEmptyLastFiles() {
         for (ConsumeQueueInterface queue : new QueueStorage(store).all()) {
             MappedFileQueue files = StoreInternals.filesOf(queue).orElseThrow();

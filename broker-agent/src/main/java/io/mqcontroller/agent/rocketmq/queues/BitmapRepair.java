@@ -16,17 +16,20 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Detaches queue entries from filter bitmaps that are lost or were not synced, so that filters are evaluated on their messages. The tag
  * hash is stored beside the bitmap, and RocketMQ gives the addresses of lost bitmaps to the next messages, by whose tags the old entries
- * would then be filtered. Must precede the first append.
+ * would then be filtered.
+ *
+ * <p>This is a step of {@link QueueReplay}, before its first append. The replay cannot prove a bitmap as it proves an entry, because a
+ * bitmap depends on the consumers' filters at the time of dispatch, which the commit log does not have.
  */
 @NullMarked
 record BitmapRepair(DefaultMessageStore store, StoreQueues queues) {
     private static final long FIRST_ADDRESS = Long.MIN_VALUE;
 
-    /** @param syncedUntil {@link Long#MAX_VALUE} if no entry is known to be unsynced */
-    void run(long syncedUntil) throws IOException {
+    void run(RecoveryPoint point) throws IOException {
+        long syncedUntil = point.crashed() ? point.syncedUntil() : Long.MAX_VALUE;
         for (QueueFiles files : QueueFiles.allOf(store)) {
             if (files.queue() instanceof ConsumeQueue queue) {
-                if (syncedUntil < Long.MAX_VALUE) {
+                if (point.crashed()) {
                     // Entries behind a lost page could return with their addresses.
                     LogEraser.eraseBehindEntries(files.files());
                 }

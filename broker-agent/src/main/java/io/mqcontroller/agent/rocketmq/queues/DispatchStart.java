@@ -3,12 +3,10 @@ package io.mqcontroller.agent.rocketmq.queues;
 import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Optional;
 import org.apache.rocketmq.store.DefaultMessageStore;
-import org.apache.rocketmq.store.config.StorePathConfigHelper;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -23,16 +21,13 @@ record DispatchStart(DefaultMessageStore store, StoreQueues queues) {
 
     /** To be called when the store is loaded, and before its dispatcher starts. */
     void advance(Path checkpointFile) throws IOException {
-        long logEnd = store.getMaxPhyOffset();
-        long lastMessageWallMs = store.getStoreCheckpoint().getPhysicMsgTimestamp();
         if (QueueCheckpoint.read(checkpointFile)
-                .filter(own -> !own.isOutdated(logEnd, lastMessageWallMs))
+                .filter(own -> RecoveryPoint.isCurrent(own, store))
                 .isPresent()) {
             return;
         }
-        boolean crashed = Files.exists(Path.of(
-                StorePathConfigHelper.getAbortFile(store.getMessageStoreConfig().getStorePathRootDir())));
-        long complete = Math.min(endOfQueues(), crashed ? firstFileAtRisk(store) : logEnd);
+        long synced = RecoveryPoint.wasAborted(store) ? firstFileAtRisk(store) : store.getMaxPhyOffset();
+        long complete = Math.min(endOfQueues(), synced);
         if (complete > store.getConfirmOffset()) {
             store.setConfirmOffset(complete);
         }

@@ -17,7 +17,11 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Finds the messages that a store hides after it has lost all its queues. RocketMQ deletes them when it starts without its commit log,
- * and the next start indexes only the log's last files, or none. Needs a paused dispatcher.
+ * and the next start indexes only the log's last files, or none.
+ *
+ * <p>This is the step of {@link QueueRecovery} for a store without a checkpoint that proves its queues complete, and the messages lie
+ * before any {@link RecoveryPoint}. A store can return to an unmodified broker at any time, so one check is not enough. Needs a paused
+ * dispatcher.
  */
 @NullMarked
 record HiddenBacklog(DefaultMessageStore store, StoreQueues queues) {

@@ -19,6 +19,8 @@ import org.apache.rocketmq.store.config.StorePathConfigHelper;
  * Sets aside the queues whose type contradicts their topic, before the store is loaded. RocketMQ does not start with them. A slave has
  * such queues after it built them without the topic's attributes, or stopped between the change of a topic and the rebuild. They are
  * rebuilt from the commit log, because this replica may be elected before it meets a master.
+ *
+ * <p>{@link QueueReplay} comes too late for this, because RocketMQ fails while it loads the queues, before its recovery.
  */
 final class MistypedQueues {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");

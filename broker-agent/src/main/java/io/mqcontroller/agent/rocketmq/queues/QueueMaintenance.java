@@ -90,10 +90,7 @@ final class QueueMaintenance {
     private void recover() throws IOException {
         openAll();
         Map<QueueId, RebuildPlan.Replay> damaged = new HashMap<>();
-        dispatcher.whilePaused(() -> {
-            QueueRecovery recovery = new QueueRecovery(store, queues);
-            damaged.putAll(recovery.findDamaged(recovery.readCheckpoint(checkpoints.file())));
-        });
+        dispatcher.whilePaused(() -> damaged.putAll(new QueueRecovery(store, queues).findDamaged(checkpoints.file())));
         if (!damaged.isEmpty()) {
             try {
                 rebuild(draft -> RebuildPlan.writeFromLog(store, draft, damaged), List.of(), () -> false);

@@ -16,28 +16,18 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Finds the queues of a starting store that contradict its {@link QueueCheckpoint}, the commit log after that checkpoint, or a recorded
- * deletion. As master, the store would hide their messages, and assign their offsets again. Needs a paused dispatcher.
+ * deletion. As master, the store would hide their messages, and assign their offsets again.
+ *
+ * <p>This damage lies before the {@link RecoveryPoint}, or in RocksDB, so {@link QueueReplay} never meets it. A replay that did would read
+ * the whole log at every start. Needs a paused dispatcher.
  */
 @NullMarked
 record QueueRecovery(DefaultMessageStore store, StoreQueues queues) {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
 
-    /** Returns the checkpoint if it describes this store. */
-    Optional<QueueCheckpoint> readCheckpoint(Path file) throws IOException {
-        long logEnd = store.getMaxPhyOffset();
-        Optional<QueueCheckpoint> checkpoint = QueueCheckpoint.read(file).filter(any -> logEnd > 0);
-        if (checkpoint.isPresent()
-                && checkpoint
-                        .get()
-                        .isOutdated(logEnd, store.getStoreCheckpoint().getPhysicMsgTimestamp())) {
-            queues.deletions().setCompleteFrom(logEnd);
-            return Optional.empty();
-        }
-        return checkpoint;
-    }
-
     /** Returns the queues that need a rebuild. */
-    Map<QueueId, RebuildPlan.Replay> findDamaged(Optional<QueueCheckpoint> checkpoint) throws IOException {
+    Map<QueueId, RebuildPlan.Replay> findDamaged(Path checkpointFile) throws IOException {
+        Optional<QueueCheckpoint> checkpoint = readCheckpoint(checkpointFile);
         Map<QueueId, RebuildPlan.Replay> damaged = new HashMap<>();
         if (checkpoint.isPresent()) {
             damaged.putAll(contradicting(checkpoint.get()));
@@ -52,6 +42,17 @@ record QueueRecovery(DefaultMessageStore store, StoreQueues queues) {
             damaged.putAll(new HiddenBacklog(store, queues).find());
         }
         return damaged;
+    }
+
+    /** Returns the checkpoint if it describes this store. */
+    private Optional<QueueCheckpoint> readCheckpoint(Path file) throws IOException {
+        long logEnd = store.getMaxPhyOffset();
+        Optional<QueueCheckpoint> checkpoint = QueueCheckpoint.read(file).filter(any -> logEnd > 0);
+        if (checkpoint.isPresent() && !RecoveryPoint.isCurrent(checkpoint.get(), store)) {
+            queues.deletions().setCompleteFrom(logEnd);
+            return Optional.empty();
+        }
+        return checkpoint;
     }
 
     private Map<QueueId, RebuildPlan.Replay> contradicting(QueueCheckpoint checkpoint) throws IOException {

@@ -81,7 +81,7 @@ final class QueueReplay {
                 truncateUnprovenEnd(files, point);
             }
             if (store.getMessageStoreConfig().isEnableConsumeQueueExt()) {
-                new BitmapRepair(store, queues).run(point.crashed() ? point.syncedUntil() : Long.MAX_VALUE);
+                new BitmapRepair(store, queues).run(point);
             }
             // The entry of an unconfirmed message can be torn too, and the dispatcher would not replace it.
             long until = point.crashed() ? store.getMaxPhyOffset() : point.dispatchedUntil();

@@ -27,11 +27,9 @@ record RecoveryPoint(
     static RecoveryPoint of(DefaultMessageStore store, Path checkpointFile, long recoveredFrom) throws IOException {
         long logEnd = store.getMaxPhyOffset();
         long confirmed = store.getConfirmOffset();
-        boolean aborted = Files.exists(Path.of(
-                StorePathConfigHelper.getAbortFile(store.getMessageStoreConfig().getStorePathRootDir())));
-        Optional<QueueCheckpoint> checkpoint = QueueCheckpoint.read(checkpointFile)
-                .filter(own ->
-                        !own.isOutdated(logEnd, store.getStoreCheckpoint().getPhysicMsgTimestamp()));
+        boolean aborted = wasAborted(store);
+        Optional<QueueCheckpoint> checkpoint =
+                QueueCheckpoint.read(checkpointFile).filter(own -> isCurrent(own, store));
         if (checkpoint.isPresent()) {
             return of(checkpoint.get(), aborted, recoveredFrom, confirmed, logEnd);
         }
@@ -42,6 +40,18 @@ record RecoveryPoint(
         long atRisk = DispatchStart.firstFileAtRisk(store);
         long synced = confirmed < atRisk ? atRisk : Math.min(recoveredFrom, confirmed);
         return new RecoveryPoint(true, synced, synced, confirmed, checkpoint);
+    }
+
+    /** Whether RocketMQ's marker of a running store was left behind. Valid until the store is started. */
+    static boolean wasAborted(DefaultMessageStore store) {
+        return Files.exists(Path.of(
+                StorePathConfigHelper.getAbortFile(store.getMessageStoreConfig().getStorePathRootDir())));
+    }
+
+    /** False if a broker without the agent has written to the loaded store since this checkpoint. */
+    static boolean isCurrent(QueueCheckpoint checkpoint, DefaultMessageStore store) {
+        return !checkpoint.isOutdated(
+                store.getMaxPhyOffset(), store.getStoreCheckpoint().getPhysicMsgTimestamp());
     }
 
     private static RecoveryPoint of(

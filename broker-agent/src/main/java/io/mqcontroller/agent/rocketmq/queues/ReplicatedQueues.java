@@ -114,11 +114,9 @@ public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatc
 
     @Override
     public void dispatch(DispatchRequest message) throws RocksDBException {
-        if (supported) {
-            gap.beforeDispatch(message);
-            if (!maintenance.replay().defers(message)) {
-                dispatcher.dispatch(message);
-            }
+        gap.beforeDispatch(message);
+        if (supported && !maintenance.replay().defers(message)) {
+            dispatcher.dispatch(message);
         }
     }
 

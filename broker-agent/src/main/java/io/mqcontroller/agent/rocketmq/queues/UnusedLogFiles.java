@@ -15,6 +15,9 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Deletes the files in front of a commit log that never got a message, because RocketMQ's recovery can take one for the end of the log.
  * Up to release 0.5.0, a slave kept its preallocated file when it restarted its replication.
+ *
+ * <p>Every start checks, because the proof is a {@link QueueCheckpoint} with messages, which the first start may not find. An intact log
+ * costs one read.
  */
 @NullMarked
 final class UnusedLogFiles {

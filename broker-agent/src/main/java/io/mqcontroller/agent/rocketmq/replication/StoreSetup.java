@@ -7,7 +7,6 @@ import io.mqcontroller.agent.rocketmq.compat.Feature;
 import io.mqcontroller.agent.rocketmq.compat.FileQueueStore;
 import io.mqcontroller.agent.rocketmq.compat.QueueWriteAhead;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
-import io.mqcontroller.agent.rocketmq.log.SkippedMessageDispatcher;
 import io.mqcontroller.agent.rocketmq.queues.QueueHost;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import io.mqcontroller.agent.tables.SharedLedger;
@@ -28,9 +27,8 @@ public final class StoreSetup {
             DeletedQueueEnds.addTo(store);
         }
         CompactedTopics.addTo(store, host);
-        // Each goes to the front of the list, so the skipped message reaches the other two in the order of the log.
+        // Each goes to the front of the list, so the messages that a recovery skips reach the compaction logs in order.
         ReplicatedQueues.addTo(store, host, slaves);
-        SkippedMessageDispatcher.addTo(store);
         store.getDispatcherList().addFirst(new TornTailRepair(store));
     }
 }

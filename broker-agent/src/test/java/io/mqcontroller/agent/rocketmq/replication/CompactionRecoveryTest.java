@@ -52,6 +52,25 @@ class CompactionRecoveryTest extends CompactionScenario {
         }
     }
 
+    /** RocketMQ's recovery skips the first unconfirmed message, and no master is left to repair the gap. */
+    @Test
+    void aSlaveThatIsStoppedBeforeAllIsConfirmedKeepsAllKeys() throws Exception {
+        StoreReplica slave = replica(2, NEVER_MS);
+        put("old", 3);
+        join(slave);
+        slave.disconnect();
+        long confirmed = slave.ranges().end();
+        put("new", 3);
+        slave.copy(master, master.ranges().end(), confirmed);
+        master.close();
+
+        slave.restart(false);
+        slave.lead(++epoch, Set.of(2L));
+
+        soon(() -> assertEquals(values, latestValues(slave)));
+        assertEquals(6, messages(slave).size());
+    }
+
     /** The log has three pairs of files, with 9, 9 and 7 messages. */
     @ParameterizedTest
     @CsvSource({

@@ -46,7 +46,8 @@ need_node() {
 }
 
 need_for_scenarios() {
-    need prometheus chromium certutil:libnss3-tools curl openssl ip:iproute2 arping:iputils-arping nft:nftables strace mkfs.xfs:xfsprogs tcpdump
+    need prometheus chromium chromedriver:chromium-driver certutil:libnss3-tools curl openssl ip:iproute2 arping:iputils-arping \
+        nft:nftables strace mkfs.xfs:xfsprogs tcpdump
 }
 
 # Runs the build up to "verify". The suffix keeps the reports of a class that runs more than once.

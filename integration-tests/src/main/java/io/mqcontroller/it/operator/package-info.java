@@ -1,2 +1,2 @@
-/** The tools of an operator: {@code mqctl}, {@code mqadmin}, a browser, Prometheus. */
+/** The tools of an operator: {@code mqctl}, {@code mqadmin}, Prometheus. */
 package io.mqcontroller.it.operator;

@@ -9,7 +9,7 @@ import io.mqcontroller.it.controller.ControllerClient;
 import io.mqcontroller.it.controller.ControllerCluster;
 import io.mqcontroller.it.controller.ControllerKind;
 import io.mqcontroller.it.controller.ControllerNode;
-import io.mqcontroller.it.operator.Browser;
+import io.mqcontroller.it.fixtures.Browser;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Patience;
@@ -33,6 +33,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Cookie;
+import org.openqa.selenium.Keys;
 
 /** The console in a real browser, with controllers that lead brokers only by name. A late test changes the leader. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -50,7 +52,7 @@ class ConsoleIT {
     private OperatorCommand mqctl;
 
     @BeforeAll
-    void start(@TempDir Path folder) {
+    void start(@TempDir Path folder) throws IOException {
         controllers = new ControllerCluster(ControllerKind.OURS, 3, folder, ControllerCluster.LONG_TIMEOUTS);
         controllers.configure("consolePasswordFile", PASSWORD_FILE.toString());
         Path certificates = makeCertificates(folder);
@@ -106,9 +108,9 @@ class ConsoleIT {
         await("what may be done", () -> browser.text("[data-action=drain-1]"), "Drain"::equals);
         pressEnterOn("[data-action=drain-1]");
         assertEquals("Drain broker 1 of " + name + "?", browser.text("dialog[open] h3"));
-        browser.press("Escape");
+        browser.type(Keys.ESCAPE);
         await("the focus comes back", () -> browser.evaluate(FOCUSED), "drain-1"::equals);
-        browser.press("Escape");
+        browser.type(Keys.ESCAPE);
         assertEquals(true, browser.evaluate(DETAIL_HIDDEN));
         assertNull(browser.evaluate("document.body.dataset.hacked"));
         assertEquals(0L, browser.evaluate("document.images.length"));
@@ -117,7 +119,7 @@ class ConsoleIT {
 
     private void pressEnterOn(String selector) {
         browser.evaluate("document.querySelector(" + Json.quote(selector) + ").focus()");
-        browser.press("Enter");
+        browser.type(Keys.ENTER);
     }
 
     private void signIn() {
@@ -145,9 +147,9 @@ class ConsoleIT {
                     text -> text.contains("No replica on another machine can take over")
                             && text.contains(group.name()));
             assertEquals("Cancel", browser.text(":focus"), "Enter alone does no harm");
-            browser.press("Enter");
+            browser.type(Keys.ENTER);
             await("the focus comes back", () -> browser.evaluate(FOCUSED), "drain-machine-127.0.0.1"::equals);
-            browser.press("Enter");
+            browser.type(Keys.ENTER);
             browser.click("dialog[open]:last-of-type button.main");
             await("it is done", () -> browser.text("#machines-said"), said -> said.contains("3 replicas are drained"));
             browser.click("#close-machines");
@@ -166,20 +168,20 @@ class ConsoleIT {
                     "nobody can be elected by hand either",
                     () -> browser.text("[data-action=elect][disabled]"),
                     "Elect a master"::equals);
-            browser.press("Escape");
+            browser.type(Keys.ESCAPE);
             assertEquals("grid", browser.evaluate("document.activeElement.id"));
-            browser.press("/");
+            browser.type("/");
             browser.type("no such group");
-            browser.press("Enter");
+            browser.type(Keys.ENTER);
             assertEquals(true, browser.evaluate(DETAIL_HIDDEN), "nothing was found, so nothing opens");
         }
     }
 
     private void findAndOpen(String name) {
-        browser.press("/");
+        browser.type("/");
         browser.type(name);
         await("the group is found", () -> browser.text("#canvas .row"), row -> row.contains(name));
-        browser.press("Enter");
+        browser.type(Keys.ENTER);
     }
 
     @Test
@@ -199,7 +201,7 @@ class ConsoleIT {
                     () -> browser.text("#group-events"),
                     events -> events.contains("served a request: elect 1"));
             assertEquals(OptionalLong.of(1), group.view().master());
-            browser.press("Escape");
+            browser.type(Keys.ESCAPE);
         }
     }
 
@@ -237,7 +239,7 @@ class ConsoleIT {
                     "both offsets are known",
                     () -> browser.text("#group"),
                     text -> text.contains("9,216") && text.contains("1,024"));
-            browser.press("Escape");
+            browser.type(Keys.ESCAPE);
             group.broker(1).die();
             // The estimate waits for the new master's first heartbeat under its epoch.
             group.broker(2).report(group.awaitMaster(2).masterEpoch(), 1_024);
@@ -263,7 +265,7 @@ class ConsoleIT {
                     () -> browser.text(".losses"),
                     text -> text.contains("Dismissed by an operator"));
             awaitInChinese("比副本 1 少了至少 8.0 KiB 的消息，这些消息可能已确认", "忽略副本 1 的丢失记录");
-            browser.press("Escape");
+            browser.type(Keys.ESCAPE);
         }
     }
 
@@ -298,7 +300,7 @@ class ConsoleIT {
                     "the event",
                     () -> browser.text("#group-events"),
                     text -> text.contains("automatic elections resumed"));
-            browser.press("Escape");
+            browser.type(Keys.ESCAPE);
         }
     }
 
@@ -319,7 +321,7 @@ class ConsoleIT {
                 assertEquals(2, page.split(once, -1).length, once + " in " + page);
             }
             run("resume", group.name());
-            browser.press("Escape");
+            browser.type(Keys.ESCAPE);
         }
     }
 
@@ -411,7 +413,7 @@ class ConsoleIT {
     @Test
     @Order(8)
     void overHttpsTheSameIsDoneAndTheSignInCanNotBeRead() throws IOException {
-        browser.show("https://" + leader.host().at(leader.httpPort()) + "/");
+        browser.driver().get("https://" + leader.host().at(leader.httpPort()) + "/");
         await(
                 "the page is live",
                 () -> browser.evaluate("location.protocol + document.querySelector('#link')?.innerText"),
@@ -423,16 +425,16 @@ class ConsoleIT {
         assertEquals("", browser.evaluate("document.cookie"));
         assertEquals(
                 List.of(true, true),
-                browser.cookies().stream()
-                        .filter(cookie -> Boolean.TRUE.equals(cookie.get("secure")))
-                        .flatMap(cookie -> Stream.of(cookie.get("secure"), cookie.get("httpOnly")))
+                browser.driver().manage().getCookies().stream()
+                        .filter(Cookie::isSecure)
+                        .flatMap(cookie -> Stream.of(cookie.isSecure(), cookie.isHttpOnly()))
                         .toList());
         try (SimulatedGroup group = SimulatedGroup.healthy(controllers, 1)) {
             findAndOpen(group.name());
             browser.click("[data-action=drain-1]");
             browser.click("dialog[open] button.main");
             await("the timeline", () -> browser.text("#group-events"), events -> events.contains("127.0.0.1 drained"));
-            browser.press("Escape");
+            browser.type(Keys.ESCAPE);
         }
     }
 
@@ -465,7 +467,7 @@ class ConsoleIT {
             ControllerNode node = secured.nodes().get(0);
             secured.startAll();
             Awaitility.await("the controller is ready").atMost(Patience.of(60)).until(secured::isReady);
-            browser.show("http://" + node.host().at(node.httpPort()) + "/");
+            browser.driver().get("http://" + node.host().at(node.httpPort()) + "/");
             signInAtTheEntrance();
             // A restart ends every session.
             node.process().terminate(30);
@@ -482,7 +484,7 @@ class ConsoleIT {
                         + ".filter((part) => part.checkVisibility()).map((part) => part.innerText).join()"));
         browser.evaluate("document.getElementById('password').focus()");
         browser.type("only for tests");
-        browser.press("Enter");
+        browser.type(Keys.ENTER);
         await("the page is live", () -> browser.text("#link"), "live"::equals);
     }
 

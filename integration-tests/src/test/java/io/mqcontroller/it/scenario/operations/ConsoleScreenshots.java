@@ -2,7 +2,7 @@ package io.mqcontroller.it.scenario.operations;
 
 import io.mqcontroller.it.broker.SimulatedGroup;
 import io.mqcontroller.it.controller.ControllerCluster;
-import io.mqcontroller.it.operator.Browser;
+import io.mqcontroller.it.fixtures.Browser;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Patience;
 import java.io.IOException;

@@ -7,8 +7,8 @@ import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.controller.GroupView;
+import io.mqcontroller.it.fixtures.Browser;
 import io.mqcontroller.it.fixtures.ClusterScenario;
-import io.mqcontroller.it.operator.Browser;
 import io.mqcontroller.it.operator.Prometheus;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.remoting.Json;
@@ -22,6 +22,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
 
 /** What operators see of three controllers and a group with agents, through a real Prometheus and a real browser. */
 class PrometheusIT extends ClusterScenario {
@@ -121,9 +122,9 @@ class PrometheusIT extends ClusterScenario {
             cluster.await("all is well again", 60, () -> rowOf(browser), row -> row.startsWith("ok " + elected));
             assertEquals("once", browser.evaluate("document.body.dataset.opened"), "the page was loaded again");
 
-            browser.press("/");
+            browser.type("/");
             browser.type(TestCluster.GROUP);
-            browser.press("Enter");
+            browser.type(Keys.ENTER);
             cluster.await(
                     "the keyboard finds and opens the group",
                     60,
@@ -157,7 +158,7 @@ class PrometheusIT extends ClusterScenario {
                     "the dialog has closed",
                     60,
                     () -> browser.text("dialog[open]").isEmpty());
-            browser.press("Escape");
+            browser.type(Keys.ESCAPE);
             assertEquals("grid", browser.evaluate("document.activeElement.id"));
             assertEquals(List.of(), browser.complaints());
 
@@ -165,7 +166,7 @@ class PrometheusIT extends ClusterScenario {
                     .filter(node -> node != leader)
                     .findFirst()
                     .orElseThrow();
-            browser.show(pageOf(follower));
+            browser.driver().get(pageOf(follower));
             cluster.await(
                     "a follower says who leads",
                     60,

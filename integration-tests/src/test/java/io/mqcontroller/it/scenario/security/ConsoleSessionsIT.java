@@ -9,7 +9,7 @@ import io.mqcontroller.it.controller.ControllerCluster;
 import io.mqcontroller.it.controller.ControllerKind;
 import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.fault.Network;
-import io.mqcontroller.it.operator.Browser;
+import io.mqcontroller.it.fixtures.Browser;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.process.Patience;
 import java.io.IOException;
@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.NullMarked;
@@ -31,6 +32,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.openqa.selenium.WebDriver;
+import org.openqa.selenium.WebDriverException;
+import org.openqa.selenium.WindowType;
 
 /** Tests the end of the console's sessions in Chromium, over HTTPS, from another host than the controller's. */
 @NullMarked
@@ -95,82 +99,92 @@ class ConsoleSessionsIT {
     @BeforeEach
     void openWithoutASession() {
         browser.clearCookies();
-        browser.show(address);
-        awaitSignInForm(browser);
+        browser.driver().get(address);
+        awaitSignInForm();
     }
 
     @AfterEach
     void leave() {
         browser.setOffline(false);
-        browser.show("about:blank");
-        await(browser, "body", "", true);
+        browser.driver().get("about:blank");
+        await("body", "", true);
         assertEquals(List.of(), browser.complaints());
     }
 
     @Test
     void signingOutClearsEveryTab() {
-        try (Browser other = browser.openTab(address)) {
-            awaitSignInForm(other);
-            signIn(browser, "alice");
+        WebDriver driver = browser.driver();
+        String first = driver.getWindowHandle();
+        String second = driver.switchTo().newWindow(WindowType.TAB).getWindowHandle();
+        try {
+            driver.get(address);
+            awaitSignInForm();
+            driver.switchTo().window(first);
+            signIn("alice");
             // The second sign-in replaces the cookie, so no later request names the first session.
-            signIn(other, "alice");
+            driver.switchTo().window(second);
+            signIn("alice");
 
-            other.click("#sign-out");
+            browser.click("#sign-out");
 
-            awaitSignInForm(other);
-            awaitSignInForm(browser);
+            awaitSignInForm();
+            driver.switchTo().window(first);
+            awaitSignInForm();
+        } finally {
+            driver.switchTo().window(second).close();
+            driver.switchTo().window(first);
         }
     }
 
     @Test
     void aFailedSignOutSaysSoAndCanBeRepeated() {
-        signIn(browser, "alice");
+        signIn("alice");
         browser.setOffline(true);
 
         browser.click("#sign-out");
 
-        await(browser, "#session-problem", "The sign-out failed", false);
+        await("#session-problem", "The sign-out failed", false);
         assertEquals("Sign out", browser.text("#session"));
         browser.setOffline(false);
         browser.click("#sign-out");
-        awaitSignInForm(browser);
+        awaitSignInForm();
     }
 
     @Test
     void anActionWithoutASessionAsksForASignIn() {
-        signIn(browser, "alice");
+        signIn("alice");
         browser.evaluate("location.hash = '#/machines'");
-        await(browser, "[data-action^=drain-machine]", "Drain", true);
+        await("[data-action^=drain-machine]", "Drain", true);
         browser.click("[data-action^=drain-machine]");
         // The stream stays open, so only the response to the action can tell the page.
         browser.clearCookies();
 
         browser.click("dialog[open]:last-of-type button.main");
 
-        awaitSignInForm(browser);
-        await(browser, "#entrance", "the action was not performed", false);
-        signIn(browser, "alice");
-        await(browser, "[data-action^=drain-machine]", "Drain", true);
+        awaitSignInForm();
+        await("#entrance", "the action was not performed", false);
+        signIn("alice");
+        await("[data-action^=drain-machine]", "Drain", true);
     }
 
     @Test
     void anIdleSessionExpiresWhileItsStreamIsOpen() throws IOException {
-        signIn(browser, "alice");
+        signIn("alice");
 
         clock.advance(Duration.ofMinutes(31));
 
-        awaitSignInForm(browser);
-        await(browser, "#entrance", "Your session has ended", false);
+        awaitSignInForm();
+        await("#entrance", "Your session has ended", false);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", BOB + "#!revoked bob\n", "a line with an error\n"})
     void aSessionEndsWithItsUser(String replacement) throws IOException {
-        signIn(browser, "bob");
+        signIn("bob");
         try {
             writeUsers(ALICE + replacement);
 
-            awaitSignInForm(browser);
+            awaitSignInForm();
         } finally {
             writeUsers(ALICE + BOB);
             Awaitility.await("bob is a user again")
@@ -190,8 +204,8 @@ class ConsoleSessionsIT {
             byDefault.startAll();
             ControllerNode leader = byDefault.awaitLeader();
             String own = network.hub().address();
-            browser.show("https://" + leader.host().at(leader.httpPort()) + "/");
-            await(browser, "#entrance", "your browser at " + own + ", which is not a trusted host", false);
+            browser.driver().get("https://" + leader.host().at(leader.httpPort()) + "/");
+            await("#entrance", "your browser at " + own + ", which is not a trusted host", false);
             assertEquals("mqctl config set trustedHosts LIST," + own, browser.text("#entrance code"));
             chooseLanguage("zh");
             String chinese = browser.text("#entrance");
@@ -200,11 +214,11 @@ class ConsoleSessionsIT {
 
             setTrustedHosts(folder, leader, own);
             browser.evaluate("location.reload()");
-            await(browser, "#nodes", leader.address(), false);
-            await(browser, "#link", "live", true);
+            await("#nodes", leader.address(), false);
+            await("#link", "live", true);
 
             setTrustedHosts(folder, leader, "198.51.100.1");
-            await(browser, "#entrance", "not a trusted host", false);
+            await("#entrance", "not a trusted host", false);
             assertEquals("", browser.evaluate("document.getElementById('nodes').textContent"));
         }
     }
@@ -238,29 +252,28 @@ class ConsoleSessionsIT {
         Files.move(next, users, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    private static void signIn(Browser tab, String name) {
-        tab.bringToFront();
-        tab.evaluate("document.getElementById('name').value = '" + name + "'");
-        tab.evaluate("document.getElementById('password').value = 'of-" + name + "'");
-        tab.click("#entrance button.main");
-        await(tab, "#link", "live", true);
-        await(tab, "#sign-out", "Sign out", true);
-        await(tab, "#canvas", GROUP, false);
+    private void signIn(String name) {
+        browser.evaluate("document.getElementById('name').value = '" + name + "'");
+        browser.evaluate("document.getElementById('password').value = 'of-" + name + "'");
+        browser.click("#entrance button.main");
+        await("#link", "live", true);
+        await("#sign-out", "Sign out", true);
+        await("#canvas", GROUP, false);
     }
 
     /** The cluster's data must be gone, not hidden. */
-    private static void awaitSignInForm(Browser tab) {
-        await(tab, "#entrance button.main", "Sign in", true);
-        String page = (String) tab.evaluate("document.documentElement.outerHTML");
+    private void awaitSignInForm() {
+        await("#entrance button.main", "Sign in", true);
+        String page = (String) Objects.requireNonNull(browser.evaluate("document.documentElement.outerHTML"));
         assertFalse(page.contains(GROUP), page);
     }
 
-    private static void await(Browser tab, String selector, String expected, boolean whole) {
+    private void await(String selector, String expected, boolean whole) {
         Awaitility.await(selector + " shows \"" + expected + "\"")
                 .atMost(Patience.of(20))
                 .pollInterval(Duration.ofMillis(100))
                 // A page that reloads fails the call that is under way.
-                .ignoreException(IllegalStateException.class)
-                .until(() -> tab.text(selector), text -> whole ? text.equals(expected) : text.contains(expected));
+                .ignoreExceptionsInstanceOf(WebDriverException.class)
+                .until(() -> browser.text(selector), text -> whole ? text.equals(expected) : text.contains(expected));
     }
 }

@@ -1,8 +1,10 @@
 package io.mqcontroller.agent.rocketmq.log;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
 import org.apache.rocketmq.common.UtilAll;
+import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageVersion;
 import org.apache.rocketmq.common.sysflag.MessageSysFlag;
@@ -19,6 +21,8 @@ public final class MessageBytes {
     private static final int SYS_FLAG_POSITION = 36;
     private static final int STORE_TIME_POSITION = 56;
     private static final int IPV6_EXTRA_BYTES = 12;
+    private static final int RESERVED_BYTES = 20;
+    private static final String PROPERTY_END = "\2";
 
     private final ByteBuffer bytes;
 
@@ -49,12 +53,22 @@ public final class MessageBytes {
                 to++;
             }
             boolean fillsSectors = (offset + from) % SECTOR_BYTES == 0 && (offset + to) % SECTOR_BYTES == 0;
-            if (to > from && (fillsSectors || (endsLog && to == bytes.limit()))) {
+            if (to > from && (fillsSectors || (endsLog && to == bytes.limit() && !endsInReservedBytes()))) {
                 return true;
             }
             from = to + 1;
         }
         return false;
+    }
+
+    /**
+     * RocketMQ 5.2.0 and 5.3.0 end each message of a light message queue with room for a checksum, and leave it unwritten by default.
+     * Replication and upgrades bring such messages to every release.
+     */
+    private boolean endsInReservedBytes() {
+        int length = Math.max(0, bytes.limit() - RESERVED_BYTES - propertiesBegin());
+        String properties = new String(bytes.array(), propertiesBegin(), length, StandardCharsets.ISO_8859_1);
+        return properties.endsWith(PROPERTY_END) && properties.contains(MessageConst.PROPERTY_INNER_MULTI_QUEUE_OFFSET);
     }
 
     /** Of two copies of a message, a torn one has more. */

@@ -149,13 +149,14 @@
             <configuration>
               <outputFile>${project.build.directory}/agent/mqcontroller-broker-agent.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
-              <!-- Keeps only the used classes of Commons IO. The classes that a filter includes all stay. -->
+              <!-- Keeps only the used classes of Commons IO and Text. The classes that a filter includes all stay. -->
               <minimizeJar>true</minimizeJar>
               <artifactSet>
                 <includes>
                   <include>io.mqcontroller:mqcontroller-proto</include>
                   <include>com.google.protobuf:protobuf-java</include>
                   <include>commons-io:commons-io</include>
+                  <include>org.apache.commons:commons-text</include>
                   <include>org.ow2.asm:asm</include>
                 </includes>
               </artifactSet>
@@ -177,6 +178,10 @@
                   <artifact>commons-io:commons-io</artifact>
                   <excludes><exclude>META-INF/**</exclude></excludes>
                 </filter>
+                <filter>
+                  <artifact>org.apache.commons:commons-text</artifact>
+                  <excludes><exclude>META-INF/**</exclude></excludes>
+                </filter>
               </filters>
               <relocations>
                 <relocation>
@@ -190,6 +195,10 @@
                 <relocation>
                   <pattern>org.apache.commons.io</pattern>
                   <shadedPattern>io.mqcontroller.agent.commonsio</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.apache.commons.text</pattern>
+                  <shadedPattern>io.mqcontroller.agent.commonstext</shadedPattern>
                 </relocation>
               </relocations>
               <transformers>

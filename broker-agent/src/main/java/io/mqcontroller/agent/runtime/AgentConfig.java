@@ -4,7 +4,6 @@ import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.AgentSettings;
 import io.mqcontroller.agent.core.admission.ProducerTimeouts;
 import io.mqcontroller.proto.config.BrokerConf;
-import io.mqcontroller.proto.config.EditDistance;
 import io.mqcontroller.proto.config.Setting;
 import io.mqcontroller.proto.config.SettingValues;
 import java.nio.file.Files;
@@ -19,6 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.apache.commons.text.similarity.LevenshteinDistance;
 
 /**
  * Reads and checks the agent's part of the broker's configuration. {@link AgentKeys} defines the keys.
@@ -122,7 +122,8 @@ public record AgentConfig(AgentSettings settings, Path identityFile, List<String
         List<String> keys = AgentKeys.ownNames();
         for (String given : new TreeSet<>(properties.stringPropertyNames())) {
             for (String key : keys) {
-                int differing = EditDistance.between(given.toLowerCase(Locale.ROOT), key.toLowerCase(Locale.ROOT));
+                int differing = LevenshteinDistance.getDefaultInstance()
+                        .apply(given.toLowerCase(Locale.ROOT), key.toLowerCase(Locale.ROOT));
                 if (differing <= key.length() / 8 && !keys.contains(given)) {
                     mistakes.add(given + " is not a key; did you mean " + key + "?");
                 }

@@ -5,7 +5,6 @@ import static io.mqcontroller.proto.config.Setting.Scope.SAME_ON_ALL;
 import static io.mqcontroller.proto.config.Setting.Trait.CHANGEABLE;
 import static io.mqcontroller.proto.config.Setting.Trait.REQUIRED;
 
-import io.mqcontroller.proto.config.EditDistance;
 import io.mqcontroller.proto.config.Setting;
 import io.mqcontroller.proto.config.SettingTable;
 import io.mqcontroller.proto.config.ValueType;
@@ -21,6 +20,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apache.commons.text.similarity.LevenshteinDistance;
 
 /** All configuration keys. Names and defaults are RocketMQ's where RocketMQ has the key. */
 public final class Settings {
@@ -287,7 +287,8 @@ public final class Settings {
         String best = "";
         int bestDistance = Integer.MAX_VALUE;
         for (String candidate : BY_NAME.keySet()) {
-            int distance = EditDistance.between(unknown.toLowerCase(Locale.ROOT), candidate.toLowerCase(Locale.ROOT));
+            int distance = LevenshteinDistance.getDefaultInstance()
+                    .apply(unknown.toLowerCase(Locale.ROOT), candidate.toLowerCase(Locale.ROOT));
             if (distance < bestDistance) {
                 bestDistance = distance;
                 best = candidate;
@@ -302,7 +303,8 @@ public final class Settings {
      */
     static Optional<String> similar(String unknown) {
         String nearest = nearest(unknown);
-        int differing = EditDistance.between(unknown.toLowerCase(Locale.ROOT), nearest.toLowerCase(Locale.ROOT));
+        int differing = LevenshteinDistance.getDefaultInstance()
+                .apply(unknown.toLowerCase(Locale.ROOT), nearest.toLowerCase(Locale.ROOT));
         if (differing <= Math.max(1, unknown.length() / 4)) {
             return Optional.of(nearest);
         }

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.apache.commons.text.similarity.LevenshteinDistance;
 
 /**
  * A broker's configuration file, read so that RocketMQ and the agent understand the same, and so that a broker that
@@ -247,7 +248,9 @@ public record BrokerConf(Properties properties, List<String> notices) {
                 .sorted()
                 .map(key -> Secrets.shownKey(key, conf.getProperty(key))
                         + keys.stream()
-                                .filter(known -> EditDistance.between(known, key) <= known.length() / 8)
+                                .filter(known ->
+                                        LevenshteinDistance.getDefaultInstance().apply(known, key)
+                                                <= known.length() / 8)
                                 .findFirst()
                                 .map(known -> " (did you mean " + known + "?)")
                                 .orElse(""))

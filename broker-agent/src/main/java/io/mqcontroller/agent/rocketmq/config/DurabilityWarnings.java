@@ -1,6 +1,5 @@
 package io.mqcontroller.agent.rocketmq.config;
 
-import io.mqcontroller.proto.config.EditDistance;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Locale;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apache.commons.text.similarity.LevenshteinDistance;
 
 /** Finds misspelt keys and values that decide whether messages survive a failure. RocketMQ ignores both silently. */
 final class DurabilityWarnings {
@@ -45,7 +45,7 @@ final class DurabilityWarnings {
     }
 
     private static int distance(String given, String key) {
-        return EditDistance.between(
-                given.toLowerCase(Locale.ROOT).replaceAll("[-_.]", ""), key.toLowerCase(Locale.ROOT));
+        return LevenshteinDistance.getDefaultInstance()
+                .apply(given.toLowerCase(Locale.ROOT).replaceAll("[-_.]", ""), key.toLowerCase(Locale.ROOT));
     }
 }

@@ -94,8 +94,9 @@ class StoreReplicationIT {
         String own = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         // Protobuf comes before RocketMQ's older one: only the agent's jar has it under another name.
         String testing = Arrays.stream(own.split(":"))
-                .filter(jar -> jar.matches(
-                        ".*/(junit|opentest4j|apiguardian|jspecify|awaitility|hamcrest|protobuf-java|asm)[^/]*\\.jar"))
+                .filter(
+                        jar -> jar.matches(
+                                ".*/(junit|opentest4j|apiguardian|jspecify|awaitility|hamcrest|commons-text|protobuf-java|asm)[^/]*\\.jar"))
                 .collect(Collectors.joining(":"));
         return String.join(
                 ":",

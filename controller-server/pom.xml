@@ -24,6 +24,8 @@
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-heading-anchor</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
+    <!-- Only the build uses it, for the manual pages. -->
+    <dependency><groupId>info.picocli</groupId><artifactId>picocli-codegen</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>io.mqcontroller</groupId><artifactId>mqcontroller-raft</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
@@ -175,7 +177,7 @@
             <configuration>
               <target>
                 <java classname="io.mqcontroller.mqctl.Mqctl" fork="true" failonerror="true">
-                  <classpath><path refid="maven.runtime.classpath"/></classpath>
+                  <classpath><path refid="maven.compile.classpath"/></classpath>
                   <arg value="write-pages"/>
                   <arg value="${project.build.directory}/pages"/>
                 </java>
@@ -194,6 +196,26 @@
                   <zipfileset src="${lib.folder}/rocksdbjni-${rocksdb.version}.jar" excludes="**/*.so,**/*.dll,**/*.jnilib"/>
                 </zip>
               </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- Converts the manual pages that mqctl has written above to roff. -->
+        <groupId>org.asciidoctor</groupId>
+        <artifactId>asciidoctor-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>manual-pages</id>
+            <phase>package</phase>
+            <goals><goal>process-asciidoc</goal></goals>
+            <configuration>
+              <skip>${archive.skip}</skip>
+              <backend>manpage</backend>
+              <sourceDirectory>${project.build.directory}/pages/asciidoc</sourceDirectory>
+              <outputDirectory>${project.build.directory}/pages/man/man1</outputDirectory>
+              <attributes><reproducible>true</reproducible></attributes>
+              <logHandler><failIf><severity>WARN</severity></failIf></logHandler>
             </configuration>
           </execution>
         </executions>

@@ -56,6 +56,7 @@
       <!-- Made by the build from the command line itself: its manual, and its completion for bash and zsh. -->
       <directory>${project.basedir}/../controller-server/target/pages</directory>
       <outputDirectory>share</outputDirectory>
+      <excludes><exclude>asciidoc/**</exclude></excludes>
     </fileSet>
     <fileSet>
       <directory>${project.basedir}/../docs</directory>

@@ -197,15 +197,17 @@ class MqctlTest {
         assertEquals(0, run("write-pages", folder.toString()));
         String completion = Files.readString(folder.resolve("completions/mqctl"));
         assertTrue(completion.contains("complete -F _complete_mqctl"), completion);
-        try (Stream<Path> pages = Files.list(folder.resolve("man/man1"))) {
-            assertTrue(pages.allMatch(page -> page.getFileName().toString().matches("mqctl[a-z-]*\\.1")));
+        try (Stream<Path> pages = Files.list(folder.resolve("asciidoc"))) {
+            assertTrue(pages.allMatch(page -> page.getFileName().toString().matches("mqctl[a-z-]*\\.adoc")));
         }
-        String page = Files.readString(folder.resolve("man/man1/mqctl-status.1"));
-        assertTrue(page.startsWith(".TH \"MQCTL\\-STATUS\" 1\n.SH NAME\nmqctl\\-status \\- "), page);
-        assertTrue(page.contains("table, json, yaml, plain"), page);
+        String page = Files.readString(folder.resolve("asciidoc/mqctl-status.adoc"));
+        assertTrue(page.contains("= mqctl-status(1)\n") && page.contains("\nmqctl status -o json\n"), page);
+        page = Files.readString(folder.resolve("asciidoc/mqctl.adoc"));
+        assertTrue(page.contains("table, json, yaml, plain") && page.contains("Exit codes: 0 success"), page);
+        assertFalse(page.contains(Runtime.version().toString()), page);
         assertFalse(page.contains("$$"), page);
-        assertTrue(Files.exists(folder.resolve("man/man1/mqctl-context-add.1")));
-        assertFalse(Files.exists(folder.resolve("man/man1/mqctl-write-pages.1")));
+        assertTrue(Files.exists(folder.resolve("asciidoc/mqctl-context-add.adoc")));
+        assertFalse(Files.exists(folder.resolve("asciidoc/mqctl-write-pages.adoc")));
     }
 
     private static ServerFrame.Builder answer(NodeStatusReply reply) {

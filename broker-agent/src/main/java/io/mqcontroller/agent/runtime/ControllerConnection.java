@@ -3,6 +3,7 @@ package io.mqcontroller.agent.runtime;
 import com.google.protobuf.ByteString;
 import io.mqcontroller.agent.jobs.OwnThread;
 import io.mqcontroller.proto.config.Addresses;
+import io.mqcontroller.proto.config.Release;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ProofRequest;
 import io.mqcontroller.proto.controller.ServerFrame;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Iterator;
+import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 
@@ -133,6 +135,11 @@ public final class ControllerConnection implements AutoCloseable {
         if (!answer.hasHello() || answer.getStatus().getCode() != StatusCode.OK) {
             throw new IOException("rejected the hello: " + answer.getStatus().getCode() + " "
                     + answer.getStatus().getMessage());
+        }
+        Optional<String> tooOld =
+                Release.rejectionOf("the controller", answer.getHello().getSoftwareVersion());
+        if (tooOld.isPresent()) {
+            throw new IOException(tooOld.get());
         }
         prove(answer.getHello(), out);
         toController = out;

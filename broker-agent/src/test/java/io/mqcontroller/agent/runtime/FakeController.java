@@ -39,6 +39,7 @@ public final class FakeController implements AutoCloseable {
     private final Thread acceptor;
     private final List<Socket> connections = new CopyOnWriteArrayList<>();
     private final List<HeartbeatRequest> heartbeats = new CopyOnWriteArrayList<>();
+    private volatile String version = "";
     private volatile boolean leads = true;
     private volatile boolean answers = true;
     private volatile boolean listsMembers = true;
@@ -179,6 +180,11 @@ public final class FakeController implements AutoCloseable {
         }
     }
 
+    /** Sets the version that it names in its hello. */
+    void run(String release) {
+        version = release;
+    }
+
     private synchronized ServerFrame answer(ClientFrame frame) {
         ServerFrame.Builder answer = ServerFrame.newBuilder()
                 .setRequestId(frame.getRequestId())
@@ -187,8 +193,10 @@ public final class FakeController implements AutoCloseable {
                         .setNodeId(leads ? address() : "other")
                         .setAddress(leaderAddress));
         if (frame.hasHello()) {
-            return answer.setHello(
-                            ServerHello.newBuilder().setProtocolVersion(1).setNodeId(address()))
+            return answer.setHello(ServerHello.newBuilder()
+                            .setProtocolVersion(1)
+                            .setNodeId(address())
+                            .setSoftwareVersion(version))
                     .build();
         }
         if (!leads) {

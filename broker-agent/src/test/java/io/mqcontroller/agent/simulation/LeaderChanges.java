@@ -15,7 +15,6 @@ final class LeaderChanges {
     /** What happens in each round. */
     enum Kind {
         TRANSFER,
-        TRANSFER_WITH_AN_OLDER_CONTROLLER,
         TRANSFER_AND_BACK,
         TRANSFER_FAILS,
         LEADER_STOPS,
@@ -38,9 +37,6 @@ final class LeaderChanges {
 
     void schedule(Kind kind) {
         after(BEGIN_MS, () -> {
-            if (kind == Kind.TRANSFER_WITH_AN_OLDER_CONTROLLER) {
-                leader().orElseThrow().relayAsOlderRelease();
-            }
             simulation.network().slowDownHandshakes(chance.between(60_000, 600_000));
             simulation.invariants().onBrokersHealthy();
             checkLiveness();
@@ -57,7 +53,7 @@ final class LeaderChanges {
                 .filter(other -> other != leader)
                 .toList());
         switch (kind) {
-            case TRANSFER, TRANSFER_WITH_AN_OLDER_CONTROLLER -> leader.transferLeadership(follower);
+            case TRANSFER -> leader.transferLeadership(follower);
             case TRANSFER_AND_BACK -> {
                 // With this latency, an agent can leave the first leader after it has regained leadership.
                 simulation.brokers().forEach(broker -> simulation.network().slowDown(broker, leader, 100_000));

@@ -42,7 +42,7 @@ final class LeaseRace {
     void schedule(Kind kind) {
         if (kind == Kind.DEPOSED_LEADER) {
             // A mark that is never committed would hold back every later lease, with or without a proof of leadership.
-            simulation.controllers().forEach(SimController::recordNoMarks);
+            simulation.controllers().forEach(SimController::postponeMarks);
         }
         later(BEGIN_US + chance.between(0, 500_000), () -> {
             master = simulation.brokers().stream()

@@ -27,6 +27,7 @@ import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.ElectionReason;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.proto.config.Release;
 import io.mqcontroller.raft.core.Bytes;
 import io.mqcontroller.raft.core.Effect;
 import io.mqcontroller.raft.core.Entry;
@@ -49,6 +50,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -82,8 +84,7 @@ final class SimController extends SimProcess
     private boolean leadershipLost;
     private boolean working;
     private boolean raftStalled;
-    private boolean marksAreKnown = true;
-    private boolean relaysAsOlderRelease;
+    private boolean postponesMarks;
 
     /** Receives what the controller sends to a broker over a connection. */
     interface Agent {
@@ -182,18 +183,9 @@ final class SimController extends SimProcess
         disk.copyFrom(backup);
     }
 
-    /** Behaves as in a cluster with an older member, which knows neither log marks nor former members. */
-    void recordNoMarks() {
-        marksAreKnown = false;
-    }
-
-    /** See {@link OlderRelay}. */
-    void relayAsOlderRelease() {
-        relaysAsOlderRelease = true;
-    }
-
-    private boolean isOlderRelease() {
-        return relaysAsOlderRelease || simulation.mutant().relaysAgents();
+    /** Keeps the leader from updating its log marks periodically. */
+    void postponeMarks() {
+        postponesMarks = true;
     }
 
     void transferLeadership(SimController target) {
@@ -251,8 +243,12 @@ final class SimController extends SimProcess
         boolean restores = events.stream().anyMatch(ControllerEvent.Restore.class::isInstance);
         ReplicatedState before = loop.state();
         simulation.countStep();
-        if (isOlderRelease()) {
-            new OlderRelay(loop).turn(nowMs(), events);
+        if (postponesMarks) {
+            Reflection.setField(
+                    Reflection.field(Reflection.field(loop, "heartbeats"), "marks"), "dueMs", nowMs() + 3_600_000);
+        }
+        if (simulation.mutant().relaysAgents()) {
+            new AgentRelay(loop).turn(nowMs(), events);
         } else {
             loop.turn(nowMs(), events);
         }
@@ -309,14 +305,11 @@ final class SimController extends SimProcess
     }
 
     @Override
-    public boolean allKnow(String capability) {
-        if (capability.equals(ControllerCore.KNOWS_GROUP_MINIMUM)) {
-            // Brokers with their own value ignore the record, which would only shift the random delays of recorded
-            // seeds.
-            return simulation.plan().minimumFollowsTheGroup()
-                    && simulation.mutant().recordsGroupMinimum();
-        }
-        return marksAreKnown || !capability.equals(ControllerCore.KNOWS_LOG_MARKS);
+    public int commonFormat() {
+        // Brokers with their own minimum ignore its record, which would only shift the random delays of recorded seeds.
+        return simulation.plan().minimumFollowsTheGroup() && simulation.mutant().recordsGroupMinimum()
+                ? Release.NEWEST_FORMAT
+                : Release.OLDEST_PEER_FORMAT;
     }
 
     @Override
@@ -482,7 +475,7 @@ final class SimController extends SimProcess
         SimNetwork.Link link = sessions.remove(number);
         agents.remove(number);
         wires.remove(number);
-        if (redirected.removeIf(link::equals) && !isOlderRelease()) {
+        if (redirected.removeIf(link::equals) && !simulation.mutant().relaysAgents()) {
             service.connectionGivenUp(new ConnectionId(number));
         } else {
             service.connectionClosed(new ConnectionId(number));
@@ -516,7 +509,8 @@ final class SimController extends SimProcess
 
     /** The companion of a broker that was master under this epoch says that it has ended. */
     void brokerEnded(GroupKey group, long brokerId, int epoch) {
-        service.brokerEnded(new ControllerService.BrokerEnded(group, new BrokerId(brokerId), epoch));
+        service.brokerEnded(
+                new ControllerService.BrokerEnded(group, new BrokerId(brokerId), epoch, OptionalLong.empty()));
     }
 
     /** An operator designates the master of a group. */

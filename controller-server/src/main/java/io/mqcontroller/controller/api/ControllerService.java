@@ -96,7 +96,7 @@ public interface ControllerService {
     /** Pauses or resumes automatic elections. */
     CompletionStage<Reply<Paused>> pauseElections(PauseElections request);
 
-    /** Records a group's phase. Answered with false if a controller might not know such records. */
+    /** Records a group's phase. Answered with true. */
     CompletionStage<Reply<Boolean>> enterPhase(EnterPhase request);
 
     /** Lets a host add a replica to a group, or take over one that is down. Answered with the wall time at which that expires. */
@@ -188,11 +188,6 @@ public interface ControllerService {
     record BrokerEnded(GroupKey group, BrokerId id, int masterEpoch, OptionalLong downMs, Origin origin) {
         public BrokerEnded(GroupKey group, BrokerId id, int masterEpoch, OptionalLong downMs) {
             this(group, id, masterEpoch, downMs, Origin.INTERNAL);
-        }
-
-        /** The report of an older companion, which does not say how long the broker has been down. */
-        public BrokerEnded(GroupKey group, BrokerId id, int masterEpoch) {
-            this(group, id, masterEpoch, OptionalLong.empty());
         }
     }
 

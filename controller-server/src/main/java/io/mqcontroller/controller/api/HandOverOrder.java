@@ -10,7 +10,7 @@ import io.mqcontroller.controller.state.BrokerId;
  * @param maxLagBytes that the other replica may lack at the start
  */
 public record HandOverOrder(long number, BrokerId to, long limitMs, long maxLagBytes) {
-    /** How long the master may prepare before it pauses writes. An older mqctl waits 10 s for the outcome. */
+    /** How long the master may prepare before it pauses writes. */
     public static final long PREPARE_MS = 8_000;
 
     /** Names the successor of a stopping master, which has its own limits. */

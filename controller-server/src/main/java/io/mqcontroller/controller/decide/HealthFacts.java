@@ -23,7 +23,7 @@ public record HealthFacts(
         boolean noRoute,
         Deliveries deliveries,
         OptionalLong clockOffsetMs) {
-    /** Of an unmodified broker or an older agent. */
+    /** Of an unmodified broker. */
     public static final HealthFacts UNKNOWN = new HealthFacts(
             new Sends(0, 0, false, ""),
             OptionalLong.empty(),

@@ -57,7 +57,6 @@ import io.mqcontroller.controller.reports.GroupReporter;
 import io.mqcontroller.controller.reports.SlaveLags;
 import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.Fitness;
-import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.raft.core.NodeId;
 import java.io.IOException;
@@ -80,24 +79,6 @@ import org.slf4j.LoggerFactory;
  * for go to the {@link RoleNotifier}.
  */
 public final class ControllerCore {
-    /** Capability of controllers that can read {@link MetadataRecord.WeakestAckRuleChanged}; others stop at it. */
-    public static final String KNOWS_ACK_RULE = "records-5";
-
-    /** Capability of controllers that can read {@link MetadataRecord.ReplicaLogParted}; others stop at it. */
-    public static final String KNOWS_PARTED_LOGS = "records-6";
-
-    /** Capability of controllers that can read log marks, promotions, losses and pauses; others stop at them. */
-    public static final String KNOWS_LOG_MARKS = "records-7";
-
-    /** Capability of controllers that can read {@link MetadataRecord.LifecycleChanged}; others stop at it. */
-    public static final String KNOWS_LIFECYCLES = "records-8";
-
-    /** Capability of controllers that can read {@link MetadataRecord.MinimumChanged}; others stop at it. */
-    public static final String KNOWS_GROUP_MINIMUM = "records-9";
-
-    /** Capability of controllers that can read {@link MetadataRecord.AdmissionsBegan} and what follows it, which is the same format. */
-    public static final String KNOWS_ADMISSIONS = KNOWS_GROUP_MINIMUM;
-
     private static final Logger LOG = LoggerFactory.getLogger(ControllerCore.class);
     private static final long MEND_INTERVAL_MS = 100;
     private static final int RECENT_STATES = 64;
@@ -158,9 +139,9 @@ public final class ControllerCore {
         liveness = new ReplicaLiveness(consensus.self(), settings.values());
         lags = new SlaveLags(liveness, agents);
         LeaseSettings lease = new LeaseSettings(settings.get(Settings.MASTER_LEASE));
-        leases = new MasterLeases(lease, clock, log, () -> consensus.allKnow(KNOWS_ACK_RULE));
-        LogMarks marks = new LogMarks(clock, log, liveness, () -> consensus.allKnow(KNOWS_LOG_MARKS));
-        Losses losses = new Losses(clock, log, marks);
+        leases = new MasterLeases(lease, clock, log);
+        LogMarks marks = new LogMarks(clock, log, liveness);
+        Losses losses = new Losses(clock, log);
         FlappingBrake brake = new FlappingBrake(clock, settings.get(Settings.MAX_FLAPPING_BACKOFF_MS));
         elections = new Elections(
                 settings,
@@ -174,24 +155,23 @@ public final class ControllerCore {
                 new ElectionCauses(history),
                 policy,
                 observer);
-        ElectionPauses pauses = new ElectionPauses(clock, log, marks, elections);
+        ElectionPauses pauses = new ElectionPauses(clock, log, elections);
         IdentityConflicts identities = new IdentityConflicts(clock, log, liveness, leases);
         RecordCorrections corrections = new RecordCorrections(clock, log, liveness, elections, leases);
         switchOvers = new SwitchOvers(clock, log, liveness, agents, observer);
         assessor = new GroupAssessor(clock, log, liveness, agents, elections, switchOvers);
         problems = new GroupProblemFinder(liveness, agents, assessor, identities, brake, log);
         view = new ViewRefresh(clock, log, liveness, agents, lags, problems);
-        drains = new Drains(clock, log, marks, switchOvers, assessor, observer);
-        logs = new LogContradictions(log, liveness, () -> consensus.allKnow(KNOWS_PARTED_LOGS));
+        drains = new Drains(clock, log, switchOvers, assessor, observer);
+        logs = new LogContradictions(log, liveness);
         SyncStateSets syncStateSets = new SyncStateSets(clock, log, liveness, elections, logs, marks, observer);
-        admissions = new Admissions(clock, log, liveness, () -> consensus.allKnow(KNOWS_ADMISSIONS));
+        admissions = new Admissions(clock, log, liveness);
         heartbeats = new HeartbeatIntake(
                 clock, log, liveness, elections, marks, losses, syncStateSets, lags, identities, admissions, observer);
         forwarding = new HeartbeatForwarding(
                 clock, consensus, log, liveness, heartbeats, observer, ControllerSettings.RELAY_INTERVAL_MS);
         LogComparisonOrders logOrders = new LogComparisonOrders(log, agents);
-        GroupMinimums minimums =
-                new GroupMinimums(clock, log, liveness, agents, () -> consensus.allKnow(KNOWS_GROUP_MINIMUM));
+        GroupMinimums minimums = new GroupMinimums(clock, log, liveness, agents);
         requests = new RequestHandler(
                 clock,
                 log,
@@ -242,7 +222,6 @@ public final class ControllerCore {
                 logOrders,
                 identities,
                 admissions,
-                () -> consensus.allKnow(KNOWS_LIFECYCLES),
                 observer);
         announcer = new RoleAnnouncer(notifier, liveness, admissions);
         this.history = new HistoryWriter(history::add);

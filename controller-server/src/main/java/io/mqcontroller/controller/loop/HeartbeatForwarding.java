@@ -11,7 +11,6 @@ import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.replication.Consensus;
 import io.mqcontroller.controller.replication.DecisionLog;
-import io.mqcontroller.controller.state.Replica;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -88,7 +87,7 @@ final class HeartbeatForwarding {
         try {
             RelayCodec.Relay content = RelayCodec.decode(relayed.payload(), clock.nowMs());
             for (HeartbeatReport report : content.heartbeats()) {
-                if (!isOfAgent(report) && heartbeats.admits(report)) {
+                if (heartbeats.admits(report)) {
                     heartbeats.hear(report, relayed.from());
                     observer.onHeartbeat(true);
                 }
@@ -102,17 +101,6 @@ final class HeartbeatForwarding {
                     .addKeyValue("reason", quoted(e.getMessage()))
                     .log("event=relay_unreadable");
         }
-    }
-
-    /**
-     * A former leader of an older release relays the last heartbeats of its agents, and then their closed connections. Both would
-     * shorten the time that an agent has to find this leader. Without the heartbeat, the connection belongs to no replica.
-     */
-    private boolean isOfAgent(HeartbeatReport report) {
-        return log.group(report.group())
-                .map(group -> group.replicas().get(report.id()))
-                .filter(Replica::agent)
-                .isPresent();
     }
 
     void advance() {

@@ -48,8 +48,8 @@ final class RaftConsensus implements Consensus {
     }
 
     @Override
-    public boolean allKnow(String capability) {
-        return node.allHave(capability);
+    public int commonFormat() {
+        return node.commonFormat();
     }
 
     @Override

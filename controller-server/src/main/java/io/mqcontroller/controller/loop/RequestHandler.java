@@ -57,7 +57,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -91,7 +90,6 @@ final class RequestHandler {
     private final LogComparisonOrders logOrders;
     private final IdentityConflicts identities;
     private final Admissions admissions;
-    private final BooleanSupplier allKnowLifecycles;
     private final ControllerObserver observer;
 
     RequestHandler(
@@ -115,7 +113,6 @@ final class RequestHandler {
             LogComparisonOrders logOrders,
             IdentityConflicts identities,
             Admissions admissions,
-            BooleanSupplier allKnowLifecycles,
             ControllerObserver observer) {
         this.clock = clock;
         this.log = log;
@@ -137,7 +134,6 @@ final class RequestHandler {
         this.logOrders = logOrders;
         this.identities = identities;
         this.admissions = admissions;
-        this.allKnowLifecycles = allKnowLifecycles;
         this.observer = observer;
     }
 
@@ -348,11 +344,6 @@ final class RequestHandler {
             return;
         }
         ClusterMetadata state = log.speculative();
-        // Once there is such a record, no older controller can be a member.
-        if (state.lifecycles().size() == 0 && !allKnowLifecycles.getAsBoolean()) {
-            log.confirm(answer, new Reply.Done<>(false));
-            return;
-        }
         conclude(
                 "enterPhase",
                 ChangePhase.decide(state, request.group(), request.phase(), request.by(), clock.wallMs()),

@@ -10,6 +10,7 @@ import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.replication.DecisionLog;
+import io.mqcontroller.controller.replication.StorageFormat;
 import io.mqcontroller.controller.state.Admission;
 import io.mqcontroller.controller.state.Binding;
 import io.mqcontroller.controller.state.BrokerGroup;
@@ -25,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -52,7 +52,6 @@ public final class Admissions implements LeaderTask {
     private final LoopClock clock;
     private final DecisionLog log;
     private final ReplicaLiveness liveness;
-    private final BooleanSupplier allKnowAdmissions;
 
     /** The groups that were created before admissions began, for instance while a new cluster's last controller was starting. */
     private final SortedMap<GroupKey, Admission> earlyGroups = new TreeMap<>();
@@ -66,12 +65,10 @@ public final class Admissions implements LeaderTask {
     private long pausedUntilMs = Long.MIN_VALUE;
     private long logDueMs = Long.MIN_VALUE;
 
-    /** @param allKnowAdmissions whether all controllers have said that they know the records */
-    public Admissions(LoopClock clock, DecisionLog log, ReplicaLiveness liveness, BooleanSupplier allKnowAdmissions) {
+    public Admissions(LoopClock clock, DecisionLog log, ReplicaLiveness liveness) {
         this.clock = clock;
         this.log = log;
         this.liveness = liveness;
-        this.allKnowAdmissions = allKnowAdmissions;
     }
 
     /** Takes the addresses of the names under which replicas are recorded. */
@@ -301,7 +298,7 @@ public final class Admissions implements LeaderTask {
 
     @Override
     public void advance() {
-        if (hasBegun() || !mayRecord() || !allKnowAdmissions.getAsBoolean()) {
+        if (hasBegun() || !mayRecord() || !log.mayWrite(StorageFormat.MINIMUMS_AND_ADMISSIONS)) {
             readyWallMs = 0;
         } else if (readyWallMs == 0) {
             readyWallMs = clock.wallMs();

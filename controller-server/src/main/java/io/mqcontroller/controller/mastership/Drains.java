@@ -36,7 +36,6 @@ public final class Drains implements LeaderTask {
 
     private final LoopClock clock;
     private final DecisionLog log;
-    private final LogMarks marks;
     private final SwitchOvers switchOvers;
     private final GroupAssessor assessor;
     private final ControllerObserver observer;
@@ -53,13 +52,11 @@ public final class Drains implements LeaderTask {
     public Drains(
             LoopClock clock,
             DecisionLog log,
-            LogMarks marks,
             SwitchOvers switchOvers,
             GroupAssessor assessor,
             ControllerObserver observer) {
         this.clock = clock;
         this.log = log;
-        this.marks = marks;
         this.switchOvers = switchOvers;
         this.assessor = assessor;
         this.observer = observer;
@@ -98,7 +95,7 @@ public final class Drains implements LeaderTask {
     /** Records the begin or end of a drain. The same request again changes nothing, and returns the progress. */
     public void request(Drain request, Consumer<Reply<Drained>> answer) {
         List<MetadataRecord> records = new ArrayList<>();
-        long atWallMs = request.drained() && marks.mayRecord() ? clock.wallMs() : 0;
+        long atWallMs = request.drained() ? clock.wallMs() : 0;
         List<Drained.One> meant = new ArrayList<>();
         log.speculative().groups().forEach((key, group) -> {
             for (Replica replica : group.replicas().values()) {

@@ -25,17 +25,15 @@ public final class ElectionPauses implements LeaderTask {
 
     private final LoopClock clock;
     private final DecisionLog log;
-    private final LogMarks marks;
     private final Elections elections;
     /** Includes every group that has a pause of its own. */
     private final SortedSet<GroupKey> paused = new TreeSet<>();
 
     private long dueMs = Long.MAX_VALUE;
 
-    public ElectionPauses(LoopClock clock, DecisionLog log, LogMarks marks, Elections elections) {
+    public ElectionPauses(LoopClock clock, DecisionLog log, Elections elections) {
         this.clock = clock;
         this.log = log;
-        this.marks = marks;
         this.elections = elections;
     }
 
@@ -65,11 +63,6 @@ public final class ElectionPauses implements LeaderTask {
             refuse(answer, Refusal.UNKNOWN_GROUP, "group " + group.get() + " is not known");
         } else if (request.durationMs() == 0) {
             resume(group, answer);
-        } else if (!marks.mayRecord()) {
-            refuse(
-                    answer,
-                    Refusal.PRECONDITION_FAILED,
-                    "elections cannot be paused until all controllers are connected and support it; see mqctl features");
         } else {
             long wallMs = clock.wallMs();
             Optional<ElectionPause> pause = Optional.of(new ElectionPause(

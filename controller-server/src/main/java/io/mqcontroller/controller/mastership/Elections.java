@@ -424,15 +424,11 @@ public final class Elections implements LeaderTask {
         List<MetadataRecord> records = new ArrayList<>(marks.withElection(group, election.records()));
         // A master that asks for an election is ranked like a restarted one, but only a new process registers.
         if (change.reason() == ElectionReason.MASTER_RESTARTED
-                && marks.mayRecord()
                 && !group.masterReplica().orElseThrow().mark().hasRestarted()) {
             records.add(
                     1, new MetadataRecord.CauseNoted(group.key(), MetadataRecord.CauseNoted.Cause.MASTER_LOST_ROLE));
         }
-        if (change.master().isEmpty()
-                && change.reason() == ElectionReason.MASTER_RESTARTED
-                && isPaused(group)
-                && marks.mayRecord()) {
+        if (change.master().isEmpty() && change.reason() == ElectionReason.MASTER_RESTARTED && isPaused(group)) {
             records.add(
                     new MetadataRecord.PromotionChanged(group.key(), Optional.of(OpenPromotion.awaitingReturn(group))));
         }

@@ -4,13 +4,13 @@ import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.replication.DecisionLog;
+import io.mqcontroller.controller.replication.StorageFormat;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.MetadataRecord;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,29 +31,16 @@ public final class GroupMinimums implements LeaderTask {
     private final DecisionLog log;
     private final ReplicaLiveness liveness;
     private final AgentStatuses agents;
-    private final BooleanSupplier allKnowMinimums;
 
-    /** Once there is such a record, no older controller can be a member. So records continue while a controller is down. */
-    private boolean inUse;
-
-    /** @param allKnowMinimums whether all controllers have said that they know the record */
-    public GroupMinimums(
-            LoopClock clock,
-            DecisionLog log,
-            ReplicaLiveness liveness,
-            AgentStatuses agents,
-            BooleanSupplier allKnowMinimums) {
+    public GroupMinimums(LoopClock clock, DecisionLog log, ReplicaLiveness liveness, AgentStatuses agents) {
         this.clock = clock;
         this.log = log;
         this.liveness = liveness;
         this.agents = agents;
-        this.allKnowMinimums = allKnowMinimums;
     }
 
     @Override
-    public void onLeading(long term) {
-        log.committed().metadata().groups().forEach((key, group) -> inUse |= group.minimum() > 1);
-    }
+    public void onLeading(long term) {}
 
     @Override
     public void onFollowing() {
@@ -63,8 +50,7 @@ public final class GroupMinimums implements LeaderTask {
     /** Returns the group's minimum for the response to a heartbeat that has been taken in, and records it if it has changed. */
     public int update(BrokerGroup group) {
         int minimum = decide(group);
-        if (minimum != group.minimum() && (inUse || allKnowMinimums.getAsBoolean())) {
-            inUse = true;
+        if (minimum != group.minimum() && log.mayWrite(StorageFormat.MINIMUMS_AND_ADMISSIONS)) {
             log.append(List.of(new MetadataRecord.MinimumChanged(group.key(), minimum)));
             LOG.atInfo()
                     .addKeyValue("group", group.key())
@@ -89,8 +75,7 @@ public final class GroupMinimums implements LeaderTask {
             return 1;
         }
         // Brokers know what the record may lack: it cannot be written during an upgrade, and a restore returns to an
-        // older one. This
-        // also keeps a configured minimum whose line is removed while a replica is out of sync.
+        // older one. This also keeps a configured minimum whose line is removed while a replica is out of sync.
         boolean enforced = possibleMembers.stream()
                 .anyMatch(id -> live.isAlive(id) && agents.factsOf(group, id).minInSyncReplicas() >= RAISED);
         return enforced ? RAISED : group.minimum();

@@ -15,7 +15,6 @@ import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.MetadataRecord;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.function.BooleanSupplier;
 
 /** Finds contradictions between the log that a replica reports and its master's, which keep it out of the SyncStateSet. */
 public final class LogContradictions {
@@ -24,14 +23,11 @@ public final class LogContradictions {
 
     private final DecisionLog log;
     private final ReplicaLiveness liveness;
-    private final BooleanSupplier mayRecord;
     private final ForeignLogs foreign = new ForeignLogs();
 
-    /** @param mayRecord whether all controllers know the record of {@link ForeignLogs} */
-    public LogContradictions(DecisionLog log, ReplicaLiveness liveness, BooleanSupplier mayRecord) {
+    public LogContradictions(DecisionLog log, ReplicaLiveness liveness) {
         this.log = log;
         this.liveness = liveness;
-        this.mayRecord = mayRecord;
     }
 
     /** @param first whether it is the replica's first heartbeat since it started, or was silent */
@@ -56,7 +52,7 @@ public final class LogContradictions {
     private void record(BrokerGroup group, BrokerId id) {
         OptionalLong at = foreign.partedAt(new ReplicaKey(group.key(), id));
         boolean news = group.has(id) && !group.replicas().get(id).partedAt().equals(at);
-        if (news && log.isLeading() && !log.isBroken() && mayRecord.getAsBoolean()) {
+        if (news && log.isLeading() && !log.isBroken()) {
             log.append(List.of(new MetadataRecord.ReplicaLogParted(group.key(), id, at)));
         }
     }

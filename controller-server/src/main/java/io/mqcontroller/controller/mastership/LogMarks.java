@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 
 /**
  * Records what elections must know of the replicas' logs even after all controllers have restarted: the {@link LogMark} of each
@@ -41,14 +40,12 @@ public final class LogMarks implements LeaderTask {
     private final LoopClock clock;
     private final DecisionLog log;
     private final ReplicaLiveness liveness;
-    private final BooleanSupplier allKnowMarks;
 
     /** Groups whose marks differ from their heartbeats, the longest waiting first. */
     private final Set<GroupKey> outdated = new LinkedHashSet<>();
 
     private final Map<ReplicaKey, Goal> goals = new HashMap<>();
     private final Map<ReplicaKey, Unflushed> unflushed = new HashMap<>();
-    private boolean inUse;
     private long leadingSinceMs;
     private long dueMs = Long.MIN_VALUE;
 
@@ -58,12 +55,10 @@ public final class LogMarks implements LeaderTask {
     /** An offset that counts as durable when its broker has run for {@link #FLUSHED_AFTER_MS} more. */
     private record Unflushed(long offset, long sinceMs) {}
 
-    /** @param allKnowMarks whether all controllers have said that they know these records */
-    public LogMarks(LoopClock clock, DecisionLog log, ReplicaLiveness liveness, BooleanSupplier allKnowMarks) {
+    public LogMarks(LoopClock clock, DecisionLog log, ReplicaLiveness liveness) {
         this.clock = clock;
         this.log = log;
         this.liveness = liveness;
-        this.allKnowMarks = allKnowMarks;
     }
 
     @Override
@@ -74,8 +69,6 @@ public final class LogMarks implements LeaderTask {
     @Override
     public void onLeading(long term) {
         leadingSinceMs = clock.nowMs();
-        inUse = inUse || log.committed().metadata().pause().isPresent();
-        log.committed().metadata().groups().forEach((key, group) -> inUse = inUse || group.needsVersion7());
     }
 
     @Override
@@ -85,18 +78,12 @@ public final class LogMarks implements LeaderTask {
         unflushed.clear();
     }
 
-    /** Once there is such a record, no older controller can be a member. So marks continue while a controller is down. */
-    boolean mayRecord() {
-        inUse = inUse || allKnowMarks.getAsBoolean();
-        return inUse;
-    }
-
     /** Records that the replica has restarted. Call it while the liveness still has the last report of the previous process. */
     public void onRegistered(ReplicaKey key) {
         Optional<Replica> replica = log.group(key.group())
                 .filter(BrokerGroup::everElected)
                 .map(group -> group.replicas().get(key.id()));
-        if (replica.isPresent() && mayRecord()) {
+        if (replica.isPresent()) {
             LogMark last = newestMark(key, replica.get().mark(), viewOf(key.group()));
             record(key, replica.get().mark(), last.restarted());
             forget(key);
@@ -190,9 +177,6 @@ public final class LogMarks implements LeaderTask {
 
     /** The records of an election, and after them those that belong to it. */
     List<MetadataRecord> withElection(BrokerGroup before, List<MetadataRecord> election) {
-        if (!mayRecord()) {
-            return election;
-        }
         MetadataRecord.MasterChanged change = (MetadataRecord.MasterChanged) election.get(0);
         LivenessView live = viewOf(before.key());
         List<MetadataRecord> records = new ArrayList<>(election);
@@ -224,9 +208,7 @@ public final class LogMarks implements LeaderTask {
         dueMs = clock.nowMs() + PERIOD_MS;
         List<GroupKey> due = outdated.stream().limit(MOST_GROUPS_A_PERIOD).toList();
         due.forEach(outdated::remove);
-        if (mayRecord()) {
-            due.forEach(key -> log.group(key).ifPresent(this::update));
-        }
+        due.forEach(key -> log.group(key).ifPresent(this::update));
     }
 
     private void update(BrokerGroup group) {

@@ -34,17 +34,15 @@ public final class Losses implements LeaderTask {
 
     private final LoopClock clock;
     private final DecisionLog log;
-    private final LogMarks marks;
     private final Map<GroupKey, Pending> pending = new HashMap<>();
     /** The newest first. They are not replicated, because they are no losses. */
     private final Map<GroupKey, List<Doubt>> doubts = new HashMap<>();
 
     private record Pending(int masterEpoch, LogEnd required) {}
 
-    public Losses(LoopClock clock, DecisionLog log, LogMarks marks) {
+    public Losses(LoopClock clock, DecisionLog log) {
         this.clock = clock;
         this.log = log;
-        this.marks = marks;
     }
 
     @Override
@@ -57,7 +55,7 @@ public final class Losses implements LeaderTask {
         pending.remove(before.key());
         Optional<BrokerId> absent =
                 change.master().flatMap(winner -> LossAccounting.absentAfterRestore(before, live, winner));
-        if (change.master().isEmpty() || (!before.everElected() && absent.isEmpty()) || !marks.mayRecord()) {
+        if (change.master().isEmpty() || (!before.everElected() && absent.isEmpty())) {
             return Optional.empty();
         }
         BrokerId winner = change.master().get();
@@ -110,7 +108,7 @@ public final class Losses implements LeaderTask {
 
     /** Records what is new in an agent's report. */
     public void reported(BrokerGroup group, BrokerId replica, Truncations report) {
-        if (report.tails().isEmpty() && group.losses().isEmpty() || !marks.mayRecord()) {
+        if (report.tails().isEmpty() && group.losses().isEmpty()) {
             return;
         }
         List<MessageLoss> next =

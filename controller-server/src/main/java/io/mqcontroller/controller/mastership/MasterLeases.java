@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedSet;
-import java.util.function.BooleanSupplier;
 
 /**
  * Decides which elections must wait for a master's lease to run out. A lease keeps every other replica from becoming
@@ -23,18 +22,15 @@ public final class MasterLeases implements LeaderTask {
     private final LeaseSettings own;
     private final LoopClock clock;
     private final DecisionLog log;
-    private final BooleanSupplier mayRecordRules;
     private final LeaseTable leases = new LeaseTable();
 
     /** The longest lease that an earlier leader may have granted. */
     private LeaseSettings longestBefore;
 
-    /** @param mayRecordRules whether all members know the record of {@link BrokerGroup#weakestAckRule} */
-    public MasterLeases(LeaseSettings own, LoopClock clock, DecisionLog log, BooleanSupplier mayRecordRules) {
+    public MasterLeases(LeaseSettings own, LoopClock clock, DecisionLog log) {
         this.own = own;
         this.clock = clock;
         this.log = log;
-        this.mayRecordRules = mayRecordRules;
         longestBefore = own;
     }
 
@@ -57,9 +53,7 @@ public final class MasterLeases implements LeaderTask {
      * stronger rule is recorded only when no lease under the weaker one can run any more.
      */
     public List<MetadataRecord> recordsFor(BrokerGroup group, AckRule rule, long nowMs) {
-        if (rule == group.weakestAckRule()
-                || rule == AckRule.ALL_IN_SYNC
-                        && (leases.isHeldWeakly(group, nowMs) || !mayRecordRules.getAsBoolean())) {
+        if (rule == group.weakestAckRule() || (rule == AckRule.ALL_IN_SYNC && leases.isHeldWeakly(group, nowMs))) {
             return List.of();
         }
         return List.of(new MetadataRecord.WeakestAckRuleChanged(group.key(), rule));

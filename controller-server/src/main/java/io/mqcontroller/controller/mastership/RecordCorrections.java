@@ -30,7 +30,7 @@ public final class RecordCorrections implements LeaderTask {
     /** Longer than an agent lets a switch take before it resigns. */
     private static final long PROMOTION_WAIT_MS = 35_000;
 
-    /** An older agent reports whatever epoch a client of its broker has claimed. That must not keep a group in elections. */
+    /** A replica that keeps reporting wrong epochs must not keep a group in elections. */
     private static final long PAUSE_MS = 30_000;
 
     private final LoopClock clock;

@@ -159,10 +159,10 @@ public final class SyncStateSets implements LeaderTask {
         settlements.remove(key);
         marks.onJoining(before, accepted.result().group().syncStateSet());
         List<MetadataRecord> records = new ArrayList<>(accepted.records());
-        if (dropsDeadSlave(before, accepted.result().group().syncStateSet()) && marks.mayRecord()) {
+        if (dropsDeadSlave(before, accepted.result().group().syncStateSet())) {
             records.add(new MetadataRecord.CauseNoted(key, MetadataRecord.CauseNoted.Cause.SLAVE_DOWN));
         }
-        if (!offer.isEmpty() && hasAgent(before) && marks.mayRecord()) {
+        if (!offer.isEmpty() && hasAgent(before)) {
             OpenPromotion.withSet(
                             before,
                             elections.viewOf(before),

@@ -23,11 +23,8 @@ public interface Consensus {
     /** Asks for proof of leadership, for a linearizable read. Answered by {@code ControllerEvent.ReadSettled}. */
     void read(long read);
 
-    /**
-     * Whether all other members have this capability. A record that some members can't read must not be written: they
-     * would stop at it.
-     */
-    boolean allKnow(String capability);
+    /** The newest storage format that all members are known to read. A member stops at a record of a newer one. */
+    int commonFormat();
 
     /** Sends a message to another member; it may be lost. */
     void sendApplication(NodeId to, Bytes payload);

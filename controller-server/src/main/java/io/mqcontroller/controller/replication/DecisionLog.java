@@ -6,6 +6,7 @@ import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.MetadataRecord;
+import io.mqcontroller.proto.config.Release;
 import io.mqcontroller.raft.core.Entry;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.core.Rejection;
@@ -57,6 +58,9 @@ public final class DecisionLog {
 
     /** Whether a proposal ended with an unknown result: leadership is ending, and the records may still be committed. */
     private boolean ending;
+
+    /** The newest format that this member has written, or has found in the state when it began to lead. */
+    private int formatInUse = Release.OLDEST_PEER_FORMAT;
 
     private long nextNumber = 1;
     private final Deque<Batch> waiting = new ArrayDeque<>();
@@ -170,6 +174,14 @@ public final class DecisionLog {
         return pendingReplies;
     }
 
+    /**
+     * Whether records of this format may be written: every member reads it. A format that is in use stays allowed while a member is
+     * down, because a member that cannot read it could no longer follow the log anyway.
+     */
+    public boolean mayWrite(int format) {
+        return format <= formatInUse || format <= consensus.commonFormat();
+    }
+
     /** Adds decided records, which {@link #speculative} includes from now on. */
     public void append(List<MetadataRecord> records) {
         Batch open = waiting.peekLast();
@@ -178,6 +190,9 @@ public final class DecisionLog {
             waiting.add(open);
         }
         open.records.addAll(records);
+        for (MetadataRecord record : records) {
+            formatInUse = Math.max(formatInUse, StorageFormat.of(record));
+        }
         speculative = speculative.replayAll(records);
         index.changed(records);
     }
@@ -365,6 +380,7 @@ public final class DecisionLog {
         leading = true;
         ending = false;
         term = newTerm;
+        formatInUse = Math.max(formatInUse, StorageFormat.of(committed.metadata()));
         restart();
     }
 

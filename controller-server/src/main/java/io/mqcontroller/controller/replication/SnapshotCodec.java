@@ -13,6 +13,7 @@ import io.mqcontroller.controller.state.LogMark;
 import io.mqcontroller.controller.state.PersistentSortedMap;
 import io.mqcontroller.controller.state.SyncStateSet;
 import io.mqcontroller.controller.state.Tombstone;
+import io.mqcontroller.proto.config.Release;
 import io.mqcontroller.proto.metadata.Group;
 import io.mqcontroller.proto.metadata.Replica;
 import io.mqcontroller.proto.metadata.SnapshotHeader;
@@ -21,55 +22,33 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /** Codec for snapshots of the whole state; equal states give equal bytes. See {@code metadata_record.proto}. */
 public final class SnapshotCodec {
-    private static final int FORMAT_WITHOUT_AGENTS = 1;
-    private static final int FORMAT_WITHOUT_LEASE = 2;
-    private static final int FORMAT_WITHOUT_DRAIN = 3;
-    private static final int FORMAT_WITHOUT_ACK_RULE = 4;
-    private static final int FORMAT_WITHOUT_PARTED_LOGS = 5;
-    private static final int FORMAT_WITHOUT_MARKS = 6;
-    private static final int FORMAT_WITHOUT_LIFECYCLES = 7;
-    private static final int FORMAT_WITHOUT_MINIMUMS = 8;
-    private static final int FORMAT = 9;
-
     private SnapshotCodec() {}
 
-    /**
-     * Hash of the bytes that {@link #write} writes, to compare controllers. Takes some milliseconds for ten thousand
-     * groups.
-     */
-    public static byte[] sha256(ReplicatedState state) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            write(state, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
-            return digest.digest();
-        } catch (NoSuchAlgorithmException | IOException impossible) {
-            throw new IllegalStateException("every Java has SHA-256, and nothing is written anywhere", impossible);
-        }
+    /** Writes a newer format than the oldest peer's only if the state needs it. Every member has then read a record of that format. */
+    public static void write(ReplicatedState state, OutputStream out) throws IOException {
+        write(state, StorageFormat.of(state.metadata()), out);
     }
 
-    public static void write(ReplicatedState state, OutputStream out) throws IOException {
+    static void write(ReplicatedState state, int format, OutputStream out) throws IOException {
         BufferedOutputStream buffered = new BufferedOutputStream(out, 64 << 10);
         SnapshotHeader.Builder header = SnapshotHeader.newBuilder();
         state.metadata().pause().map(RecordCodec::encode).ifPresent(header::setPause);
-        header.setFormat(formatOf(state))
+        header.setFormat(format)
                 .setDecidedTerm(state.decidedTerm())
                 .setSequence(state.sequence())
                 .setGroups(state.metadata().groups().size())
                 .setTombstones(state.metadata().tombstones().size())
                 .setLifecycles(state.metadata().lifecycles().size())
                 .setAdmissionsSinceWallMs(state.metadata().admissionsSinceWallMs())
-                .setMasterLeaseMs(hasItsOwnLease(state) ? state.metadata().masterLeaseMs() : 0)
+                .setMasterLeaseMs(
+                        hasItsOwnLease(state.metadata()) ? state.metadata().masterLeaseMs() : 0)
                 .build()
                 .writeDelimitedTo(buffered);
         try {
@@ -96,9 +75,9 @@ public final class SnapshotCodec {
     /** @throws IOException if the content is cut short, or of a format that this version does not know */
     public static ReplicatedState read(InputStream in) throws IOException {
         SnapshotHeader header = present(SnapshotHeader.parseDelimitedFrom(in));
-        if (header.getFormat() < FORMAT_WITHOUT_AGENTS || header.getFormat() > FORMAT) {
+        if (header.getFormat() < 1 || header.getFormat() > Release.NEWEST_FORMAT) {
             throw new IOException("snapshot format " + header.getFormat() + ", but this version knows formats up to "
-                    + FORMAT + "; upgrade this member");
+                    + Release.NEWEST_FORMAT + "; upgrade this member");
         }
         PersistentSortedMap<GroupKey, BrokerGroup> groups = PersistentSortedMap.empty();
         for (long i = 0; i < header.getGroups(); i++) {
@@ -137,46 +116,8 @@ public final class SnapshotCodec {
         return leaseMs == 0 ? ClusterMetadata.INITIAL_MASTER_LEASE_MS : leaseMs;
     }
 
-    /** The oldest format that can hold the whole state, so that older versions can go on reading snapshots. */
-    private static int formatOf(ReplicatedState state) {
-        if (state.metadata().admissionsSinceWallMs() != 0 || hasAnyGroup(state, group -> group.minimum() > 1)) {
-            return FORMAT;
-        }
-        if (state.metadata().lifecycles().size() > 0) {
-            return FORMAT_WITHOUT_MINIMUMS;
-        }
-        if (state.metadata().pause().isPresent() || hasAnyGroup(state, BrokerGroup::needsVersion7)) {
-            return FORMAT_WITHOUT_LIFECYCLES;
-        }
-        if (hasAny(state, replica -> replica.partedAt().isPresent())) {
-            return FORMAT_WITHOUT_MARKS;
-        }
-        if (hasAnyGroup(state, group -> group.weakestAckRule() == AckRule.ALL_IN_SYNC)) {
-            return FORMAT_WITHOUT_PARTED_LOGS;
-        }
-        if (hasAny(state, io.mqcontroller.controller.state.Replica::drained)) {
-            return FORMAT_WITHOUT_ACK_RULE;
-        }
-        if (hasItsOwnLease(state)) {
-            return FORMAT_WITHOUT_DRAIN;
-        }
-        return hasAny(state, io.mqcontroller.controller.state.Replica::agent)
-                ? FORMAT_WITHOUT_LEASE
-                : FORMAT_WITHOUT_AGENTS;
-    }
-
-    private static boolean hasItsOwnLease(ReplicatedState state) {
-        return state.metadata().masterLeaseMs() != ClusterMetadata.INITIAL_MASTER_LEASE_MS;
-    }
-
-    private static boolean hasAny(ReplicatedState state, Predicate<io.mqcontroller.controller.state.Replica> kind) {
-        return hasAnyGroup(state, group -> group.replicas().values().stream().anyMatch(kind));
-    }
-
-    private static boolean hasAnyGroup(ReplicatedState state, Predicate<BrokerGroup> kind) {
-        boolean[] found = new boolean[1];
-        state.metadata().groups().forEach((key, group) -> found[0] |= kind.test(group));
-        return found[0];
+    static boolean hasItsOwnLease(ClusterMetadata state) {
+        return state.masterLeaseMs() != ClusterMetadata.INITIAL_MASTER_LEASE_MS;
     }
 
     private static <T> T present(T part) throws IOException {

@@ -112,15 +112,6 @@ public record BrokerGroup(
         return agents > 0 && agents < replicas.size();
     }
 
-    /** Whether it holds anything that versions before 7 of the records do not know. */
-    public boolean needsVersion7() {
-        return promotion.isPresent()
-                || !losses.isEmpty()
-                || pause.isPresent()
-                || replicas.values().stream()
-                        .anyMatch(replica -> !replica.mark().equals(LogMark.NONE) || replica.drainedAtWallMs() != 0);
-    }
-
     public boolean isMaster(BrokerId id) {
         return master.isPresent() && master.get().equals(id);
     }

@@ -271,16 +271,21 @@ public final class AccessControl {
 
     /** Why a request that speaks for no replica is rejected; empty if it is served. */
     public Optional<String> refusal(Caller caller, Right needed, String request, Supplier<String> speaker) {
-        return refusal(caller, needed, request, speaker, () -> ReplicaClaim.NONE);
+        return refusal(caller, needed, () -> request, speaker, () -> ReplicaClaim.NONE);
     }
 
     /**
      * Why a request is rejected; empty if it is served.
      *
+     * @param request names the request; asked only if a right is lacking, because every heartbeat comes this way
      * @param speaker for operators: who sends it, such as a broker; or an empty text
      */
     public Optional<String> refusal(
-            Caller caller, Right needed, String request, Supplier<String> speaker, Supplier<ReplicaClaim> claim) {
+            Caller caller,
+            Right needed,
+            Supplier<String> request,
+            Supplier<String> speaker,
+            Supplier<ReplicaClaim> claim) {
         if (ignoresCredentials() && isExcused(caller, needed, claim)) {
             return Optional.empty();
         }
@@ -295,7 +300,7 @@ public final class AccessControl {
         boolean refused = !isExcused(caller, needed, claim);
         observer.onLackingRight(needed, refused);
         String who = speaker.get();
-        refusals.add(who.isEmpty() ? caller.toString() : who, request, lack.get(), clockMs.getAsLong());
+        refusals.add(who.isEmpty() ? caller.toString() : who, request.get(), lack.get(), clockMs.getAsLong());
         if (!refused) {
             if (needed == Right.BROKER) {
                 enforcement.heardUnproven(clockMs.getAsLong());
@@ -306,12 +311,12 @@ public final class AccessControl {
             AUDIT.atWarn()
                     .addKeyValue("kind", "REFUSED")
                     .addKeyValue("by", quoted(caller))
-                    .addKeyValue("what", quoted(request))
+                    .addKeyValue("what", quoted(request.get()))
                     .addKeyValue("lacks", quoted(lack.get()))
                     .addKeyValue("skipped", AUDIT_THROTTLE.takeSkipped())
                     .log("event=audit");
         }
-        return Optional.of(explain(caller, needed, request, lack.get()));
+        return Optional.of(explain(caller, needed, request.get(), lack.get()));
     }
 
     private String explain(Caller caller, Right needed, String request, String lack) {

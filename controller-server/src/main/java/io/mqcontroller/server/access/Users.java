@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * @param revoked the names of operators and readers whose certificates no longer count
  */
 public record Users(Map<String, User> byName, Set<String> revoked) {
-    /** Older controllers take such a line for a comment, so the file stays valid in a rollback. */
+    /** 0.7.0 takes such a line for a comment, so the file stays valid in a rollback. */
     private static final String REVOKED = "#!revoked";
 
     private static final Pattern NON_ASCII = Pattern.compile("\\P{ASCII}+");

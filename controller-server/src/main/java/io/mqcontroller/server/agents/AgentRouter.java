@@ -10,6 +10,7 @@ import io.mqcontroller.controller.api.ControllerService.SwitchOver;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.history.OperatorActions;
 import io.mqcontroller.controller.state.Limits;
+import io.mqcontroller.proto.config.Release;
 import io.mqcontroller.proto.controller.ApplyBrokerIdReply;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ClientHello;
@@ -59,7 +60,6 @@ final class AgentRouter {
 
     private final ControllerService service;
     private final ControllerMembers members;
-    private final ControllerMembership controllers;
     private final MembershipRequests membership;
     private final OperatorRequests operators;
     private final OperatorActions actions;
@@ -82,7 +82,6 @@ final class AgentRouter {
             int maxSlaves) {
         this.service = service;
         this.members = members;
-        this.controllers = membership;
         this.membership = new MembershipRequests(membership, actions);
         this.access = access;
         operators = new OperatorRequests(service, members, membership, inspector, actions, access, tls, version);
@@ -147,6 +146,11 @@ final class AgentRouter {
                     "this controller speaks protocol version " + PROTOCOL_VERSION + ", not "
                             + hello.getProtocolVersion()));
         }
+        Optional<String> tooOld = Release.rejectionOf(
+                hello.getKind() == NodeKind.AGENT ? "the agent" : "the client", hello.getSoftwareVersion());
+        if (tooOld.isPresent()) {
+            return withHello(Replies.failed(StatusCode.UNSUPPORTED_VERSION, tooOld.get()));
+        }
         if (!hello.getControllerCluster().isEmpty()
                 && !hello.getControllerCluster().equals(members.group())) {
             return withHello(Replies.failed(
@@ -204,15 +208,19 @@ final class AgentRouter {
         if (frame.hasProof() && caller.role().isEmpty() && !access.ignoresCredentials()) {
             return Optional.of(caller.name());
         }
-        String request = frame.hasOperator()
-                ? frame.getOperator().getKindCase().name()
-                : frame.getKindCase().name();
         return access.refusal(
                 ClientRights.callerOf(frame, caller),
                 ClientRights.of(frame),
-                request.toLowerCase(Locale.ROOT).replace('_', ' '),
+                () -> nameOf(frame),
                 () -> speaker(frame, caller),
                 () -> ClientRights.claimOf(frame));
+    }
+
+    private static String nameOf(ClientFrame frame) {
+        String kind = frame.hasOperator()
+                ? frame.getOperator().getKindCase().name()
+                : frame.getKindCase().name();
+        return kind.toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
     /** The broker for which an agent speaks, and where it comes from. */
@@ -274,7 +282,13 @@ final class AgentRouter {
                         actions.switchedOver(service.switchOver(wanted), wanted, requests.remote()),
                         AgentAnswers::switchedOver);
             }
-            case DRAIN -> drain(frame, requests, answer);
+            case DRAIN -> {
+                Drain wanted = requests.drain(frame.getDrain());
+                answer(
+                        answer,
+                        actions.drained(service.drain(wanted), wanted, requests.remote()),
+                        AgentAnswers::drained);
+            }
             case GROUP ->
                 answer(
                         answer,
@@ -306,19 +320,6 @@ final class AgentRouter {
         return requests.isTool() || wanted.designate()
                 ? actions.elected(election, wanted, requests.remote())
                 : election;
-    }
-
-    /** Drains a replica or a machine, unless a controller of an older version would stop at the record of it. */
-    private void drain(ClientFrame frame, AgentRequests requests, Consumer<Supplier<ServerFrame.Builder>> answer)
-            throws BadRequestException {
-        Optional<String> refusal =
-                ControllerMembership.refusalOfDrain(controllers.without(ControllerMembership.KNOWS_DRAIN));
-        if (refusal.isEmpty()) {
-            Drain wanted = requests.drain(frame.getDrain());
-            answer(answer, actions.drained(service.drain(wanted), wanted, requests.remote()), AgentAnswers::drained);
-        } else {
-            answer.accept(() -> Replies.failed(StatusCode.UNSUPPORTED, refusal.get()));
-        }
     }
 
     private static <T> void answer(

@@ -16,7 +16,6 @@ import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.server.http.HttpCall.Request;
 import io.mqcontroller.server.http.HttpPage.Answer;
-import io.mqcontroller.server.members.ControllerMembership;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -84,11 +83,6 @@ final class ActionCalls {
                 target -> target.isReplica() || target.isMachine(),
                 "cluster, name and broker, or machine are required",
                 target -> {
-                    Optional<String> refusal = ControllerMembership.refusalOfDrain(
-                            sources.withoutDrain().get());
-                    if (refusal.isPresent()) {
-                        return said(409, refusal.get());
-                    }
                     Drain wanted = new Drain(target.group(), target.broker(), target.machine(), drained);
                     return answerTo(
                             actions.drained(service.drain(wanted), wanted, signIn.actor(request)),

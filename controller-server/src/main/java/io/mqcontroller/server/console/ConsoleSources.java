@@ -11,7 +11,6 @@ import io.mqcontroller.raft.core.RaftStatus;
 import io.mqcontroller.server.http.HealthCheck;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
@@ -26,7 +25,6 @@ import java.util.function.Supplier;
  * @param overview all groups
  * @param problems what is wrong with groups
  * @param checks the ones behind {@code /readyz}; may take a second
- * @param withoutDrain controllers of a version that would stop at the record of a drain
  * @param actions is told what is done from the console
  */
 public record ConsoleSources(
@@ -41,7 +39,6 @@ public record ConsoleSources(
         EventHistory history,
         List<HealthCheck> checks,
         ControllerService service,
-        Supplier<SortedSet<NodeId>> withoutDrain,
         OperatorActions actions) {
     public ConsoleSources {
         checks = List.copyOf(checks);

@@ -12,10 +12,8 @@ import io.mqcontroller.controller.history.OperatorActions;
 import io.mqcontroller.controller.loop.ControllerLoop;
 import io.mqcontroller.controller.mastership.ControllerSettings;
 import io.mqcontroller.controller.reports.ProblemReporter;
-import io.mqcontroller.raft.core.LogPosition;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.core.RaftStatus;
-import io.mqcontroller.raft.core.RoleName;
 import io.mqcontroller.raft.log.DiskReserve;
 import io.mqcontroller.raft.log.SelfRepairingLogStore;
 import io.mqcontroller.raft.node.FaultHandler;
@@ -30,7 +28,6 @@ import io.mqcontroller.server.agents.AgentProtocol;
 import io.mqcontroller.server.console.ConsoleSources;
 import io.mqcontroller.server.http.Health;
 import io.mqcontroller.server.http.HealthCheck;
-import io.mqcontroller.server.members.ControllerMembership;
 import io.mqcontroller.server.members.NodeInspector;
 import io.mqcontroller.server.members.NodeMembership;
 import io.mqcontroller.server.metrics.AccessMetrics;
@@ -195,7 +192,7 @@ final class ControllerDaemon implements AutoCloseable {
         stops.add(loop::close);
         stops.add(node::close);
         loop.start(node);
-        Supplier<RaftStatus> recorded = () -> node.isStarted() ? node.status() : notStarted(config.self());
+        Supplier<RaftStatus> recorded = () -> node.isStarted() ? node.status() : RaftStatus.notStarted(config.self());
         Supplier<RaftStatus> status = new MovedMembers(config, recorded, transport::moved);
         raftMetrics.watch(status);
         apacheMetrics.ifPresent(names -> names.watch(
@@ -314,7 +311,6 @@ final class ControllerDaemon implements AutoCloseable {
                 loop.history(),
                 ready,
                 loop.service(),
-                () -> node.without(ControllerMembership.KNOWS_DRAIN),
                 actions);
     }
 
@@ -374,12 +370,6 @@ final class ControllerDaemon implements AutoCloseable {
                                     + " defines the members"))
                     .log("event=members_differ");
         }
-    }
-
-    private static RaftStatus notStarted(NodeId self) {
-        LogPosition nowhere = new LogPosition(0, 0);
-        return new RaftStatus(
-                self, RoleName.FOLLOWER, false, 0, Optional.empty(), 0, 0, nowhere, 0, nowhere, 0, List.of());
     }
 
     /** Makes the thread for the few calls that may block, on a disk or a name server, so that no event loop does. */

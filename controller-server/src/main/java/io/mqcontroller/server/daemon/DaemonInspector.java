@@ -10,7 +10,7 @@ import io.mqcontroller.controller.config.LiveConfig;
 import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.controller.loop.ControllerLoop;
 import io.mqcontroller.controller.replication.ReplicatedState;
-import io.mqcontroller.controller.replication.SnapshotCodec;
+import io.mqcontroller.controller.replication.StateDigest;
 import io.mqcontroller.controller.reports.ProblemReporter;
 import io.mqcontroller.proto.controller.OperatorReply;
 import io.mqcontroller.proto.controller.OperatorRequest;
@@ -158,7 +158,7 @@ final class DaemonInspector implements NodeInspector {
         return new StateHash(
                 state.decidedTerm(),
                 state.sequence(),
-                HexFormat.of().formatHex(SnapshotCodec.sha256(state)),
+                HexFormat.of().formatHex(StateDigest.sha256(state)),
                 state.metadata().groups().size());
     }
 

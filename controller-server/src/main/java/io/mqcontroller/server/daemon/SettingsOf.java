@@ -10,9 +10,9 @@ import io.mqcontroller.raft.transport.HostPort;
 import io.mqcontroller.raft.transport.PeerSettings;
 import io.mqcontroller.raft.transport.PeerStores;
 import io.mqcontroller.server.agents.AgentSettings;
-import io.mqcontroller.server.members.Feature;
 import io.mqcontroller.server.port.RpcSettings;
 import io.mqcontroller.server.remoting.RemotingSettings;
+import io.mqcontroller.wire.Version;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.Map;
@@ -54,7 +54,7 @@ final class SettingsOf {
                 peers,
                 2 * config.get(Settings.ELECTION_TIMEOUT),
                 stores,
-                Feature.capabilities());
+                Version.current());
     }
 
     static RemotingSettings remoting(ControllerConfig config) {

@@ -8,7 +8,7 @@ import io.mqcontroller.raft.node.MembershipResult;
 import io.mqcontroller.raft.node.RaftNode;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedSet;
+import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
@@ -29,8 +29,8 @@ public record NodeMembership(RaftNode node, Supplier<RaftStatus> current) implem
     }
 
     @Override
-    public SortedSet<NodeId> without(String capability) {
-        return node.without(capability);
+    public SortedMap<NodeId, Integer> formats() {
+        return node.formats();
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.mqcontroller.server.metrics;
 
-import io.mqcontroller.controller.replication.SnapshotCodec;
 import io.mqcontroller.controller.replication.StateCheckpoint;
+import io.mqcontroller.controller.replication.StateDigest;
 import java.nio.ByteBuffer;
 import java.util.function.Supplier;
 
@@ -38,7 +38,7 @@ public final class StateMetrics {
     }
 
     private static double hashOf(StateCheckpoint checkpoint) {
-        return ByteBuffer.wrap(SnapshotCodec.sha256(checkpoint.state())).getLong() >>> DROPPED_BITS;
+        return ByteBuffer.wrap(StateDigest.sha256(checkpoint.state())).getLong() >>> DROPPED_BITS;
     }
 
     private void refresh() {

@@ -15,7 +15,6 @@ import io.mqcontroller.raft.core.RaftStatus;
 import io.mqcontroller.raft.core.RoleName;
 import io.mqcontroller.server.access.AccessControl;
 import io.mqcontroller.server.members.ControllerMembership;
-import io.mqcontroller.server.members.Feature;
 import io.mqcontroller.server.members.MembershipRequests;
 import io.mqcontroller.server.members.NodeInspector;
 import io.mqcontroller.server.members.NodeInspector.Inspection;
@@ -23,6 +22,7 @@ import io.mqcontroller.server.port.ControllerMembers;
 import io.mqcontroller.server.port.PortTls;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.SortedMap;
 
 /** Describes the answering controller itself to operators: its status, who lacks which right, and what waits for an upgrade. */
 final class OwnReports {
@@ -72,11 +72,15 @@ final class OwnReports {
 
     FeaturesReply features() {
         FeaturesReply.Builder reply = FeaturesReply.newBuilder();
-        for (Feature feature : Feature.values()) {
+        SortedMap<NodeId, Integer> formats = membership.formats();
+        for (FormatUse listed : FormatUse.values()) {
             FeatureUse.Builder use =
-                    FeatureUse.newBuilder().setCode(feature.name()).setMeaning(feature.meaning());
-            membership.without(feature.capability()).forEach(id -> use.addWaitsFor(id.value()));
-            reply.addFeatures(use);
+                    reply.addFeaturesBuilder().setCode(listed.name()).setMeaning(listed.meaning);
+            formats.forEach((id, format) -> {
+                if (format < listed.format) {
+                    use.addWaitsFor(id.value());
+                }
+            });
         }
         inspector
                 .agentVersions()

@@ -118,7 +118,11 @@ final class RemotingConnection implements FrameHandler<IncomingFrame> {
         caller = callers.of(frame, needed);
         requests.setOrigin(origin.of(caller));
         return access.refusal(
-                caller, needed, "request " + frame.code(), () -> speaker(frame), () -> CallerOfRequest.claimOf(frame));
+                caller,
+                needed,
+                () -> "request " + frame.code(),
+                () -> speaker(frame),
+                () -> CallerOfRequest.claimOf(frame));
     }
 
     /** The broker that a request names, and where it comes from. */

@@ -57,7 +57,8 @@ class MembersWatchTest {
                 List.of(),
                 StoreHealth.SOUND,
                 configuration,
-                index));
+                index,
+                false));
     }
 
     private List<String> whats() {

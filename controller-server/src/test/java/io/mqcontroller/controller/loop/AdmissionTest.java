@@ -209,7 +209,7 @@ class AdmissionTest {
 
     /** As 0.7.0 has stored it, and still running. */
     private void pairFromBeforeTheUpgrade() {
-        h.raft.allKnow = false;
+        h.raft.commonFormat = 8;
         h.deliver();
         Origin ofMaster = master.origin;
         Origin ofSlave = slave.origin;
@@ -219,7 +219,7 @@ class AdmissionTest {
         master.origin = ofMaster;
         slave.origin = ofSlave;
         h.follow(CoreHarness.OTHER);
-        h.raft.allKnow = true;
+        h.raft.commonFormat = 9;
         h.lead(2);
     }
 
@@ -515,7 +515,7 @@ class AdmissionTest {
 
     @Test
     void nothingIsRecordedOrCheckedWhileAControllerMayBeOlder() {
-        h.raft.allKnow = false;
+        h.raft.commonFormat = 8;
         agedPair();
         new Sender(3, STRANGER).join();
         assertEquals(Refusal.PRECONDITION_FAILED, admit(STRANGER).refusal());
@@ -538,7 +538,7 @@ class AdmissionTest {
     void admissionsContinueWhileAControllerIsDown() {
         agedPair();
         h.follow(CoreHarness.OTHER);
-        h.raft.allKnow = false;
+        h.raft.commonFormat = 8;
         h.lead(2);
         assertRejected(new Sender(3, STRANGER).apply());
         admit(STRANGER).value();
@@ -547,19 +547,19 @@ class AdmissionTest {
 
     @Test
     void aGroupThatIsCreatedBeforeTheLastControllerIsUpHasItsFirstHour() {
-        h.raft.allKnow = false;
+        h.raft.commonFormat = 8;
         master.join();
-        h.raft.allKnow = true;
+        h.raft.commonFormat = 9;
         pass(2 * HostRules.TRANSITION_MS);
         slave.join();
     }
 
     @Test
     void thatHourSurvivesALeadersLossOfItsMajority() {
-        h.raft.allKnow = false;
+        h.raft.commonFormat = 8;
         master.join();
         h.follow(CoreHarness.OTHER);
-        h.raft.allKnow = true;
+        h.raft.commonFormat = 9;
         h.lead(2);
         slave.join();
     }
@@ -568,7 +568,7 @@ class AdmissionTest {
     @ParameterizedTest
     @CsvSource({"0, false", "30000, true", "7200000, false"})
     void theNextLeaderGrantsThatHourIfItSawTheGroupBeingCreated(long learnedAfterMs, boolean granted) {
-        h.raft.allKnow = false;
+        h.raft.commonFormat = 8;
         master.join();
         CoreHarness next = new CoreHarness();
         next.follow(CoreHarness.OTHER);

@@ -172,7 +172,9 @@ final class Agents {
 
         /** Its companion tells that the process which was master under this epoch has ended. */
         Answer<AssessedView> ended(int masterEpoch) {
-            return h.ask(RequestHandler::brokerEnded, new BrokerEnded(broker.group, id(), masterEpoch));
+            return h.ask(
+                    RequestHandler::brokerEnded,
+                    new BrokerEnded(broker.group, id(), masterEpoch, OptionalLong.empty()));
         }
 
         /** Stops its heartbeats, and leaves its connection open. */

@@ -2,7 +2,6 @@ package io.mqcontroller.controller.loop;
 
 import static io.mqcontroller.controller.loop.CoreHarness.ids;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.ControllerService.Drain;
@@ -366,17 +365,13 @@ class CandidatesTest {
     }
 
     @Test
-    void nothingIsMarkedBeforeAllControllersKnowTheRecords() {
-        h.raft.allKnow = false;
+    void marksAreRecordedWhileAControllerIsDown() {
+        h.raft.commonFormat = 8;
         group(2);
-        assertFalse(h.group("g").needsVersion7());
-        h.raft.allKnow = true;
         agents.pass(2_000);
-        h.raft.allKnow = false;
         one.broker.maxOffset = 2 * END;
         agents.pass(2_000);
-        assertEquals(
-                2 * END, h.group("g").replicas().get(one.id()).mark().writtenOffset(), "one controller may be down");
+        assertEquals(2 * END, h.group("g").replicas().get(one.id()).mark().writtenOffset());
     }
 
     @Test

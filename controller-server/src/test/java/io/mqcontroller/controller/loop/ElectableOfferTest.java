@@ -92,12 +92,12 @@ class ElectableOfferTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"no offer", "older agent", "emptied store"})
+    @ValueSource(strings = {"no offer", "not declared", "emptied store"})
     void aLeaseDropsItAndTheGroupThenWaitsForTheOperator(String cause) {
         shrinkAndKeepLast();
         switch (cause) {
             case "no offer" -> master.known = KnownState.UNKNOWN;
-            case "older agent" -> last.candidacy = new Candidacy(0, 1_000, 0, true, true);
+            case "not declared" -> last.candidacy = new Candidacy(0, 1_000, 0, true, true);
             default -> {
                 last.register();
                 last.broker.maxOffset = 0;

@@ -121,8 +121,5 @@ class ElectionPauseTest {
         assertEquals(Refusal.UNKNOWN_GROUP, pause(h, "none", 1_000).refusal());
         pause(h, "", 60_000).value();
         assertEquals(Refusal.PRECONDITION_FAILED, pause(h, "g", 0).refusal());
-        CoreHarness mixed = CoreHarness.leading();
-        mixed.raft.allKnow = false;
-        assertEquals(Refusal.PRECONDITION_FAILED, pause(mixed, "", 1_000).refusal());
     }
 }

@@ -1,6 +1,7 @@
 package io.mqcontroller.controller.loop;
 
 import io.mqcontroller.controller.replication.Consensus;
+import io.mqcontroller.proto.config.Release;
 import io.mqcontroller.raft.core.Bytes;
 import io.mqcontroller.raft.core.Entry;
 import io.mqcontroller.raft.core.EntryKind;
@@ -26,7 +27,7 @@ public final class FakeConsensus implements Consensus {
     int proposalCount;
     int readCount;
     long term = 1;
-    boolean allKnow = true;
+    int commonFormat = Release.NEWEST_FORMAT;
     List<String> voters = List.of("n0", "n1", "n2");
 
     record Proposal(long number, Bytes command) {}
@@ -60,8 +61,8 @@ public final class FakeConsensus implements Consensus {
     }
 
     @Override
-    public boolean allKnow(String capability) {
-        return allKnow;
+    public int commonFormat() {
+        return commonFormat;
     }
 
     @Override

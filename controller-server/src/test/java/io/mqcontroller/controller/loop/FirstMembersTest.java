@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @NullMarked
 class FirstMembersTest {
 
-    private static final Candidacy OLDER_AGENT = new Candidacy(0, 1_000, 0, true, true);
+    private static final Candidacy KEEPS_NO_MEMBERS = new Candidacy(0, 1_000, 0, true, true);
 
     private final CoreHarness h = CoreHarness.leading();
     private final Agents agents = new Agents(h);
@@ -60,13 +60,13 @@ class FirstMembersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"dead", "unfit", "restarted", "older slave", "older winner", "weaker rule"})
+    @ValueSource(strings = {"dead", "unfit", "restarted", "undeclared slave", "undeclared winner", "weaker rule"})
     void theWinnerBeginsAlone(String obstacle) {
         switch (obstacle) {
             case "unfit" -> other.unfit = "its queues differ";
             case "restarted" -> other.register();
-            case "older slave" -> other.candidacy = OLDER_AGENT;
-            case "older winner" -> winner.candidacy = OLDER_AGENT;
+            case "undeclared slave" -> other.candidacy = KEEPS_NO_MEMBERS;
+            case "undeclared winner" -> winner.candidacy = KEEPS_NO_MEMBERS;
             case "weaker rule" -> old.rule = AckRule.WEAKER;
             default -> {}
         }

@@ -106,12 +106,12 @@ class GroupMinimumsTest {
 
     @Test
     void aGroupOfThePreviousReleaseGetsItWhenAllControllersCanReadIt() {
-        h.raft.allKnow = false;
+        h.raft.commonFormat = 8;
         Agent master = agents.group("g", 3).get(0);
         assertEquals(2, toldTo(master));
         assertEquals(1, h.group("g").minimum());
 
-        h.raft.allKnow = true;
+        h.raft.commonFormat = 9;
         master.beat();
 
         assertEquals(2, h.group("g").minimum());
@@ -119,7 +119,7 @@ class GroupMinimumsTest {
 
     @Test
     void brokersKeepItWhileItCannotBeRecorded() {
-        h.raft.allKnow = false;
+        h.raft.commonFormat = 8;
         List<Agent> all = threeThatWereInSync();
         all.get(0).report(2, 1, List.of());
 
@@ -144,7 +144,7 @@ class GroupMinimumsTest {
     void recordsContinueWhileAControllerIsDown() {
         threeThatWereInSync();
         h.follow(CoreHarness.OTHER);
-        h.raft.allKnow = false;
+        h.raft.commonFormat = 8;
         h.lead(2);
 
         agents.group("other", 3).get(0).beat();

@@ -4,11 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.controller.liveness.HeartbeatReport;
-import io.mqcontroller.controller.state.BrokerId;
-import io.mqcontroller.controller.state.Candidacy;
-import io.mqcontroller.controller.state.Fitness;
-import io.mqcontroller.controller.state.Origin;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -32,20 +27,6 @@ class LeaderChangeTest {
     }
 
     @Test
-    void anAgentKeepsItsGracePeriodWhenAnOlderControllerRelaysItsLastHeartbeat() {
-        leadAgain();
-        relayMaster(List.of());
-        assertMasterGetsThreeSeconds();
-    }
-
-    @Test
-    void anAgentKeepsItsGracePeriodWhenAnOlderControllerRelaysItsClosedConnection() {
-        leadAgain();
-        relayMaster(List.of(7L));
-        assertMasterGetsThreeSeconds();
-    }
-
-    @Test
     void anAgentKeepsItsGracePeriodWhenItClosesItsConnectionOfAnEarlierTerm() {
         leadAgain();
         h.close(master.broker.connection);
@@ -56,28 +37,6 @@ class LeaderChangeTest {
         master.freeze();
         h.follow(CoreHarness.OTHER);
         h.lead(3);
-    }
-
-    private void relayMaster(List<Long> closed) {
-        HeartbeatReport report = new HeartbeatReport(
-                master.broker.group,
-                new BrokerId(1),
-                master.broker.address,
-                1,
-                0,
-                0,
-                2_000,
-                1,
-                7,
-                h.nowMs,
-                Fitness.FIT,
-                "",
-                1,
-                "",
-                Candidacy.UNKNOWN,
-                Origin.INTERNAL);
-        h.deliver(new ControllerEvent.Relayed(
-                CoreHarness.OTHER, RelayCodec.encode(new RelayCodec.Relay(List.of(report), closed), h.nowMs)));
     }
 
     private void assertMasterGetsThreeSeconds() {

@@ -320,15 +320,6 @@ class LeaseWaitTest extends LeaseScenario {
     }
 
     @Test
-    void theStrongerRuleIsNotRecordedWhileAControllerWouldStopAtThat() {
-        h.raft.allKnow = false;
-        pair(AckRule.ALL_IN_SYNC);
-        assertEquals(AckRule.WEAKER, h.group("g").weakestAckRule());
-        leaderAndMasterDie();
-        isReplacedOnlyWhenTheLeaseIsOver(TWO);
-    }
-
-    @Test
     void aSlaveThatMayHaveRestartedBeforeTheNewLeaderCameWaits() {
         pair(AckRule.ALL_IN_SYNC);
         slave.registeredMs = COUNTED_MS;

@@ -1,7 +1,6 @@
 package io.mqcontroller.controller.loop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.ControllerService;
@@ -87,14 +86,9 @@ class LifecycleTest {
     }
 
     @Test
-    void theFirstPhaseIsRecordedOnlyWhenAllControllersCanReadIt() {
-        h.raft.allKnow = false;
-        assertFalse(enter("g", Phase.RETIRING).value());
-        assertEquals(Phase.SERVING, phaseOf("g"));
-
-        h.raft.allKnow = true;
-        enter("g", Phase.RETIRING).value();
-        h.raft.allKnow = false;
-        assertTrue(enter("g", Phase.RETIRED).value());
+    void theFirstPhaseIsRecordedWhileAControllerIsDown() {
+        h.raft.commonFormat = 8;
+        assertTrue(enter("g", Phase.RETIRING).value());
+        assertEquals(Phase.RETIRING, phaseOf("g"));
     }
 }

@@ -23,6 +23,7 @@ import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.ElectionReason;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.proto.config.Release;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.SlaveStatus;
 import io.mqcontroller.raft.core.Bytes;
@@ -43,6 +44,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Simulates a leader with many groups of two replicas with agents. The network is left out; the real {@link ControllerCore}
@@ -122,8 +124,8 @@ final class ManyGroups {
         }
 
         @Override
-        public boolean allKnow(String capability) {
-            return true;
+        public int commonFormat() {
+            return Release.NEWEST_FORMAT;
         }
 
         @Override
@@ -303,7 +305,7 @@ final class ManyGroups {
             if (known) {
                 news.add(ask(
                         RequestHandler::brokerEnded,
-                        new BrokerEnded(key(group), new BrokerId(master), now.masterEpoch())));
+                        new BrokerEnded(key(group), new BrokerId(master), now.masterEpoch(), OptionalLong.empty())));
             }
         }
         long beganMs = nowMs;

@@ -1,7 +1,6 @@
 package io.mqcontroller.controller.loop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.ConnectionId;
@@ -264,15 +263,12 @@ class MessageLossTest {
     }
 
     @Test
-    void nothingIsRecordedWhileAnOlderControllerIsAMember() {
+    void aLossIsRecordedWhileAControllerIsDown() {
         report(Tails.open("t"));
         CoreHarness mixed = CoreHarness.leading();
-        mixed.raft.allKnow = false;
+        mixed.raft.commonFormat = 8;
         Agent agent = new Agents(mixed).start("g", 1);
         agent.status = one.status;
-        agent.beat();
-        assertFalse(mixed.group("g").needsVersion7());
-        mixed.raft.allKnow = true;
         agent.beat();
         assertTrue(mixed.group("g").hasOpenLoss());
     }

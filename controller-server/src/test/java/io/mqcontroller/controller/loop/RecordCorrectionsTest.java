@@ -103,7 +103,7 @@ class RecordCorrectionsTest {
         assertMaster(2, 1);
     }
 
-    /** An older agent adopts any epoch that a client of its broker claims. */
+    /** A faulty replica may report any epoch. */
     @Test
     void falseEpochsCauseFewElectionsAndCannotExhaustTheEpochs() {
         Agent gullible = all.get(1);

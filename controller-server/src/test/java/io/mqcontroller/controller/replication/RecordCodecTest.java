@@ -1,5 +1,7 @@
 package io.mqcontroller.controller.replication;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -22,11 +24,13 @@ import io.mqcontroller.controller.state.Promotion;
 import io.mqcontroller.controller.state.SyncStateSet;
 import io.mqcontroller.controller.state.Tails;
 import io.mqcontroller.controller.state.Tombstone;
+import io.mqcontroller.proto.metadata.SnapshotHeader;
 import io.mqcontroller.raft.core.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -117,13 +121,9 @@ class RecordCodecTest {
     }
 
     @Test
-    void bytesOfASnapshotWithAgentsStayAsTheyWereFirstWritten() throws IOException {
+    void aSnapshotWithAgentsIsReadAndHashedAsReleased() throws IOException {
         ReplicatedState state = ReplicatedState.EMPTY.replay(new DecidedBatch(7, 1, WITH_AGENTS.records()));
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        SnapshotCodec.write(state, out);
-        assertEquals(golden("snapshot-v2.hex"), HexFormat.of().formatHex(out.toByteArray()));
-        byte[] bytes = HexFormat.of().parseHex(golden("snapshot-v2.hex"));
-        assertEquals(state, SnapshotCodec.read(new ByteArrayInputStream(bytes)));
+        assertReleasedSnapshot("snapshot-v2.hex", state);
     }
 
     /** What version 3 of the records added. */
@@ -139,13 +139,11 @@ class RecordCodecTest {
     }
 
     @Test
-    void bytesOfASnapshotWithItsOwnLeaseStayAsTheyWereFirstWritten() throws IOException {
+    void aSnapshotWithItsOwnLeaseIsReadAndHashedAsReleased() throws IOException {
         ReplicatedState state = ReplicatedState.EMPTY
                 .replay(new DecidedBatch(7, 1, WITH_AGENTS.records()))
                 .replay(new DecidedBatch(7, 2, WITH_LEASE.records()));
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        SnapshotCodec.write(state, out);
-        assertEquals(golden("snapshot-v3.hex"), HexFormat.of().formatHex(out.toByteArray()));
+        assertReleasedSnapshot("snapshot-v3.hex", state);
         ReplicatedState read =
                 SnapshotCodec.read(new ByteArrayInputStream(HexFormat.of().parseHex(golden("snapshot-v3.hex"))));
         assertEquals(state, read);
@@ -169,15 +167,11 @@ class RecordCodecTest {
     }
 
     @Test
-    void bytesOfASnapshotWithADrainStayAsTheyWereFirstWritten() throws IOException {
+    void aSnapshotWithADrainIsReadAndHashedAsReleased() throws IOException {
         ReplicatedState state = ReplicatedState.EMPTY
                 .replay(new DecidedBatch(7, 1, WITH_AGENTS.records()))
                 .replay(new DecidedBatch(7, 2, WITH_DRAIN.records()));
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        SnapshotCodec.write(state, out);
-        assertEquals(golden("snapshot-v4.hex"), HexFormat.of().formatHex(out.toByteArray()));
-        byte[] bytes = HexFormat.of().parseHex(golden("snapshot-v4.hex"));
-        assertEquals(state, SnapshotCodec.read(new ByteArrayInputStream(bytes)));
+        assertReleasedSnapshot("snapshot-v4.hex", state);
     }
 
     /** What version 5 of the records added. */
@@ -193,15 +187,11 @@ class RecordCodecTest {
     }
 
     @Test
-    void bytesOfASnapshotWithAnAckRuleStayAsTheyWereFirstWritten() throws IOException {
+    void aSnapshotWithAnAckRuleIsReadAndHashedAsReleased() throws IOException {
         ReplicatedState state = ReplicatedState.EMPTY
                 .replay(new DecidedBatch(7, 1, WITH_AGENTS.records()))
                 .replay(new DecidedBatch(7, 2, WITH_ACK_RULE.records()));
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        SnapshotCodec.write(state, out);
-        assertEquals(golden("snapshot-v5.hex"), HexFormat.of().formatHex(out.toByteArray()));
-        byte[] bytes = HexFormat.of().parseHex(golden("snapshot-v5.hex"));
-        assertEquals(state, SnapshotCodec.read(new ByteArrayInputStream(bytes)));
+        assertReleasedSnapshot("snapshot-v5.hex", state);
     }
 
     /** What version 8 of the records added. */
@@ -222,12 +212,7 @@ class RecordCodecTest {
         ReplicatedState state = ReplicatedState.EMPTY
                 .replay(new DecidedBatch(7, 1, WITH_AGENTS.records()))
                 .replay(WITH_LIFECYCLE);
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        SnapshotCodec.write(state, out);
-        assertEquals(golden("snapshot-v8.hex"), HexFormat.of().formatHex(out.toByteArray()));
-        assertEquals(
-                state,
-                SnapshotCodec.read(new ByteArrayInputStream(HexFormat.of().parseHex(golden("snapshot-v8.hex")))));
+        assertReleasedSnapshot("snapshot-v8.hex", state);
     }
 
     /** What version 9 of the records added. */
@@ -249,16 +234,10 @@ class RecordCodecTest {
         ReplicatedState state = ReplicatedState.EMPTY
                 .replay(new DecidedBatch(7, 1, WITH_AGENTS.records()))
                 .replay(WITH_ADMISSIONS);
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        SnapshotCodec.write(state, out);
         byte[] records = HexFormat.of().parseHex(golden("records-v9-admissions.hex"));
         assertEquals(Bytes.wrap(records), RecordCodec.encode(WITH_ADMISSIONS));
         assertEquals(WITH_ADMISSIONS, RecordCodec.decode(Bytes.wrap(records)));
-        String snapshot = golden("snapshot-v9-admissions.hex");
-        assertEquals(snapshot, HexFormat.of().formatHex(out.toByteArray()));
-        assertEquals(
-                state,
-                SnapshotCodec.read(new ByteArrayInputStream(HexFormat.of().parseHex(snapshot))));
+        assertReleasedSnapshot("snapshot-v9-admissions.hex", state);
     }
 
     @Test
@@ -271,12 +250,7 @@ class RecordCodecTest {
         ReplicatedState state = ReplicatedState.EMPTY
                 .replay(new DecidedBatch(7, 1, WITH_AGENTS.records()))
                 .replay(WITH_MINIMUM);
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        SnapshotCodec.write(state, out);
-        assertEquals(golden("snapshot-v9.hex"), HexFormat.of().formatHex(out.toByteArray()));
-        assertEquals(
-                state,
-                SnapshotCodec.read(new ByteArrayInputStream(HexFormat.of().parseHex(golden("snapshot-v9.hex")))));
+        assertReleasedSnapshot("snapshot-v9.hex", state);
     }
 
     /** What version 6 of the records added. */
@@ -293,15 +267,11 @@ class RecordCodecTest {
     }
 
     @Test
-    void bytesOfASnapshotWithAPartedLogStayAsTheyWereFirstWritten() throws IOException {
+    void aSnapshotWithAPartedLogIsReadAndHashedAsReleased() throws IOException {
         ReplicatedState state = ReplicatedState.EMPTY
                 .replay(new DecidedBatch(7, 1, WITH_AGENTS.records()))
                 .replay(new DecidedBatch(7, 2, WITH_PARTED_LOG.records()));
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        SnapshotCodec.write(state, out);
-        assertEquals(golden("snapshot-v6.hex"), HexFormat.of().formatHex(out.toByteArray()));
-        byte[] bytes = HexFormat.of().parseHex(golden("snapshot-v6.hex"));
-        assertEquals(state, SnapshotCodec.read(new ByteArrayInputStream(bytes)));
+        assertReleasedSnapshot("snapshot-v6.hex", state);
     }
 
     /** What version 7 of the records added. */
@@ -325,39 +295,31 @@ class RecordCodecTest {
     }
 
     @Test
-    void bytesOfASnapshotWithMarksStayAsTheyWereFirstWritten() throws IOException {
+    void aSnapshotWithMarksIsReadAndHashedAsReleased() throws IOException {
         ReplicatedState state = ReplicatedState.EMPTY
                 .replay(new DecidedBatch(7, 1, WITH_AGENTS.records()))
                 .replay(new DecidedBatch(7, 2, WITH_MARKS.records()));
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        SnapshotCodec.write(state, out);
-        assertEquals(golden("snapshot-v7.hex"), HexFormat.of().formatHex(out.toByteArray()));
-        byte[] bytes = HexFormat.of().parseHex(golden("snapshot-v7.hex"));
-        assertEquals(state, SnapshotCodec.read(new ByteArrayInputStream(bytes)));
+        assertReleasedSnapshot("snapshot-v7.hex", state);
     }
 
     @Test
-    void aSnapshotWithoutAckRulesCanBeReadByVersionsBefore() throws IOException {
+    void aSnapshotWithoutAckRulesIsHashedAsOneThatNeverHadAny() throws IOException {
         ReplicatedState state = ReplicatedState.EMPTY
                 .replay(new DecidedBatch(7, 1, WITH_AGENTS.records()))
                 .replay(new DecidedBatch(7, 2, WITH_ACK_RULE.records()));
         state = new ReplicatedState(
                 state.metadata().replay(new MetadataRecord.WeakestAckRuleChanged(GROUP, AckRule.WEAKER)), 7, 1);
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        SnapshotCodec.write(state, out);
-        assertEquals(golden("snapshot-v2.hex"), HexFormat.of().formatHex(out.toByteArray()));
+        assertReleasedSnapshot("snapshot-v2.hex", state);
     }
 
     @Test
-    void aSnapshotWithoutDrainsCanBeReadByVersionsBefore() throws IOException {
+    void aSnapshotWithoutDrainsIsHashedAsOneThatNeverHadAny() throws IOException {
         ReplicatedState state = ReplicatedState.EMPTY
                 .replay(new DecidedBatch(7, 1, WITH_AGENTS.records()))
                 .replay(new DecidedBatch(7, 2, WITH_DRAIN.records()));
         state = new ReplicatedState(
                 state.metadata().replay(new MetadataRecord.ReplicaDrained(GROUP, new BrokerId(2), false)), 7, 1);
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        SnapshotCodec.write(state, out);
-        assertEquals(golden("snapshot-v2.hex"), HexFormat.of().formatHex(out.toByteArray()));
+        assertReleasedSnapshot("snapshot-v2.hex", state);
     }
 
     @Test
@@ -378,14 +340,12 @@ class RecordCodecTest {
     }
 
     @Test
-    void aSnapshotOfALeaseThatIsTheInitialOneAgainCanBeReadByVersionsBefore() throws IOException {
+    void aLeaseThatIsTheInitialOneAgainIsHashedAsBefore() throws IOException {
         ReplicatedState state = ReplicatedState.EMPTY
                 .replay(new DecidedBatch(7, 1, WITH_AGENTS.records()))
                 .replay(new DecidedBatch(7, 2, WITH_LEASE.records()));
         state = new ReplicatedState(state.metadata().replay(new MetadataRecord.MasterLeaseChanged(2_000)), 7, 1);
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        SnapshotCodec.write(state, out);
-        assertEquals(golden("snapshot-v2.hex"), HexFormat.of().formatHex(out.toByteArray()));
+        assertReleasedSnapshot("snapshot-v2.hex", state);
     }
 
     @Test
@@ -431,16 +391,10 @@ class RecordCodecTest {
         ReplicatedState state = ReplicatedState.EMPTY
                 .replay(new DecidedBatch(7, 1, WITH_AGENTS.records()))
                 .replay(withLosses());
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        SnapshotCodec.write(state, out);
         Bytes records = RecordCodec.encode(withLosses());
-        assertEquals(state, SnapshotCodec.read(new ByteArrayInputStream(out.toByteArray())));
         assertEquals(withLosses(), RecordCodec.decode(records));
-        assertEquals(
-                List.of(golden("records-v7-losses.hex"), golden("snapshot-v7-losses.hex")),
-                List.of(
-                        HexFormat.of().formatHex(records.toByteArray()),
-                        HexFormat.of().formatHex(out.toByteArray())));
+        assertEquals(golden("records-v7-losses.hex"), HexFormat.of().formatHex(records.toByteArray()));
+        assertReleasedSnapshot("snapshot-v7-losses.hex", state);
     }
 
     @Test
@@ -470,7 +424,7 @@ class RecordCodecTest {
     }
 
     @Test
-    void bytesOfASnapshotStayAsTheyWereFirstWritten() throws IOException {
+    void aSnapshotIsReadAndHashedAsReleased() throws IOException {
         ReplicatedState state = ReplicatedState.EMPTY
                 .replay(new DecidedBatch(7, 1, ALL.records()))
                 .replay(new DecidedBatch(7, 2, ALL.records().subList(0, 6)))
@@ -480,11 +434,7 @@ class RecordCodecTest {
                         List.of(
                                 new MetadataRecord.GroupCreated(new GroupKey("C", "gone"), 1, 0, 0),
                                 new MetadataRecord.GroupRemoved(new GroupKey("C", "gone"), new Tombstone(4, 5, 6)))));
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        SnapshotCodec.write(state, out);
-        assertEquals(golden("snapshot-v1.hex"), HexFormat.of().formatHex(out.toByteArray()));
-        byte[] bytes = HexFormat.of().parseHex(golden("snapshot-v1.hex"));
-        assertEquals(state, SnapshotCodec.read(new ByteArrayInputStream(bytes)));
+        assertReleasedSnapshot("snapshot-v1.hex", state);
     }
 
     @Test
@@ -527,6 +477,28 @@ class RecordCodecTest {
         assertTrue(state.accepts(7, new DecidedBatch(7, 2, List.of())));
         assertTrue(state.accepts(9, new DecidedBatch(9, 1, List.of())));
         assertFalse(state.accepts(9, new DecidedBatch(9, 2, List.of())));
+    }
+
+    /**
+     * The stored bytes give the state. Its hash is theirs, as in 0.7.0. A new snapshot differs only in its format: 8, which 0.7.0 installs,
+     * unless the state needs 9.
+     */
+    private static void assertReleasedSnapshot(String file, ReplicatedState state) throws IOException {
+        byte[] released = HexFormat.of().parseHex(golden(file));
+        assertEquals(state, SnapshotCodec.read(new ByteArrayInputStream(released)));
+        byte[] hash =
+                assertDoesNotThrow(() -> MessageDigest.getInstance("SHA-256")).digest(released);
+        assertArrayEquals(hash, StateDigest.sha256(state));
+
+        ByteArrayInputStream in = new ByteArrayInputStream(released);
+        SnapshotHeader header = SnapshotHeader.parseDelimitedFrom(in);
+        ByteArrayOutputStream expected = new ByteArrayOutputStream();
+        header.toBuilder().setFormat(Math.max(8, header.getFormat())).build().writeDelimitedTo(expected);
+        in.transferTo(expected);
+        ByteArrayOutputStream written = new ByteArrayOutputStream();
+        SnapshotCodec.write(state, written);
+        assertArrayEquals(expected.toByteArray(), written.toByteArray());
+        assertEquals(state, SnapshotCodec.read(new ByteArrayInputStream(written.toByteArray())));
     }
 
     private static String golden(String name) throws IOException {

@@ -50,7 +50,7 @@ class GracePeriodTest {
     }
 
     private boolean isServed(Caller caller, Right right, ReplicaClaim claim) {
-        return access.refusal(caller, right, "it", () -> "", () -> claim).isEmpty();
+        return access.refusal(caller, right, () -> "it", () -> "", () -> claim).isEmpty();
     }
 
     @Test

@@ -14,10 +14,12 @@ import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.proto.frame.FrameDecoder;
 import io.mqcontroller.proto.frame.FrameWriter;
+import io.mqcontroller.raft.core.Configuration;
 import io.mqcontroller.raft.core.LogPosition;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.core.RaftStatus;
 import io.mqcontroller.raft.core.RoleName;
+import io.mqcontroller.raft.core.StoreHealth;
 import io.mqcontroller.server.access.AccessControl;
 import io.mqcontroller.server.port.ControllerMembers;
 import io.mqcontroller.server.port.PortTls;
@@ -121,7 +123,22 @@ final class AgentChannel {
     static RaftStatus leading() {
         LogPosition nowhere = new LogPosition(0, 0);
         return new RaftStatus(
-                SELF, RoleName.LEADER, true, 1, Optional.of(SELF), 0, 0, nowhere, 0, nowhere, 0, List.of());
+                SELF,
+                RoleName.LEADER,
+                true,
+                1,
+                Optional.of(SELF),
+                0,
+                0,
+                nowhere,
+                0,
+                nowhere,
+                0,
+                List.of(),
+                StoreHealth.SOUND,
+                Configuration.NONE,
+                0,
+                true);
     }
 
     /** Ends all connections of the test, with what they hold. */

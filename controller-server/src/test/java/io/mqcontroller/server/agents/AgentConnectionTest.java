@@ -142,6 +142,27 @@ class AgentConnectionTest {
                 ClientHello.newBuilder().setProtocolVersion(1).setControllerCluster("others"));
     }
 
+    @Test
+    void aClientOfAReleaseBefore070IsToldTheUpgradePathAndTheConnectionCloses() {
+        for (NodeKind kind : List.of(NodeKind.AGENT, NodeKind.TOOL)) {
+            ClientHello.Builder hello =
+                    ClientHello.newBuilder().setProtocolVersion(1).setKind(kind).setSoftwareVersion("0.6.0");
+            refuses(StatusCode.UNSUPPORTED_VERSION, hello);
+            AgentChannel old = new AgentChannel();
+            old.preface();
+            String message = old.call(hello(hello)).getStatus().getMessage();
+            assertTrue(message.contains("runs 0.6.0, but 0.7.0 or later is needed; first upgrade to 0.7.0"), message);
+
+            AgentChannel previous = new AgentChannel();
+            previous.preface();
+            assertEquals(
+                    StatusCode.OK,
+                    previous.call(hello(hello.setSoftwareVersion("0.7.0")))
+                            .getStatus()
+                            .getCode());
+        }
+    }
+
     private static void refuses(StatusCode code, ClientHello.Builder hello) {
         AgentChannel agent = new AgentChannel();
         agent.preface();
@@ -372,18 +393,6 @@ class AgentConnectionTest {
         assertTrue(frames.stream().anyMatch(frame -> frame.getLostCalls().equals(calls) && frame.getRequestId() == 0));
         assertTrue(frames.stream().anyMatch(frame -> frame.getStatus().getCode() == StatusCode.OK));
         assertEquals(new BrokerId(2), ((ControllerService.ReplicaRef) agent.service.calls.get(0)).id());
-    }
-
-    @Test
-    void nothingIsDrainedWhileAControllerWouldStopAtTheRecord() {
-        AgentChannel agent = AgentChannel.greeted();
-        agent.membership.older.add(new NodeId("n1"));
-        ServerFrame answer = agent.call(request()
-                .setDrain(DrainRequest.newBuilder().setMachine("10.0.0.1").setDrained(true))
-                .build());
-        assertEquals(StatusCode.UNSUPPORTED, answer.getStatus().getCode());
-        assertTrue(answer.getStatus().getMessage().contains("[n1]"), answer.toString());
-        assertEquals(List.of(), agent.service.calls);
     }
 
     @Test

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +27,7 @@ final class FakeMembership implements ControllerMembership {
     MembershipResult result = new MembershipResult.Unknown();
     boolean transferred;
     RoleName role = RoleName.LEADER;
-    final SortedSet<NodeId> older = new TreeSet<>();
+    final SortedMap<NodeId, Integer> formats = new TreeMap<>();
 
     /** n0 leads n1, which is on its way out, and n2, which learns. */
     @Override
@@ -61,12 +61,13 @@ final class FakeMembership implements ControllerMembership {
                         new FollowerStatus(n2, 100, 101, 0, 5, 0, false)),
                 StoreHealth.SOUND,
                 configuration,
-                96);
+                96,
+                true);
     }
 
     @Override
-    public SortedSet<NodeId> without(String capability) {
-        return older;
+    public SortedMap<NodeId, Integer> formats() {
+        return formats;
     }
 
     @Override

@@ -90,7 +90,6 @@ final class FixtureConsole implements AutoCloseable {
                 history,
                 CHECKS,
                 service,
-                TreeSet::new,
                 new OperatorActions(N0, this::status, history));
         console = Console.start(sources, password, AccessControl.open());
         HttpSite site = HttpSite.of(Map.of("/readyz", new HealthPage(CHECKS))).with(console.site());
@@ -154,7 +153,8 @@ final class FixtureConsole implements AutoCloseable {
                 leading ? followers : List.of(),
                 StoreHealth.SOUND,
                 members,
-                1);
+                1,
+                false);
     }
 
     private final class Others implements OtherControllers {

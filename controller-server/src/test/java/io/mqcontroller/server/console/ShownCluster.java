@@ -36,12 +36,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.LongSupplier;
 
 /** A console over sockets, with a fake controller behind it. */
@@ -50,7 +48,6 @@ final class ShownCluster implements AutoCloseable {
     private static final long TERM = 7;
 
     final FakeControllerService service = new FakeControllerService();
-    final SortedSet<NodeId> withoutDrain = new ConcurrentSkipListSet<>();
     final EventHistory history = new EventHistory(2_000, System::currentTimeMillis);
     private final EventLoops loops = EventLoops.start("console-test", 1);
     private final Console console;
@@ -79,7 +76,6 @@ final class ShownCluster implements AutoCloseable {
                         history,
                         List.of(),
                         service,
-                        () -> withoutDrain,
                         new OperatorActions(SELF, ShownCluster::status, history)),
                 password,
                 AccessControl.open(),
@@ -217,7 +213,8 @@ final class ShownCluster implements AutoCloseable {
                 List.of(),
                 StoreHealth.SOUND,
                 Configuration.ofVoters(List.of(SELF, new NodeId("n1"), new NodeId("n2"))),
-                1);
+                1,
+                true);
     }
 
     @Override

@@ -12,7 +12,6 @@ import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.history.HistoryEvent;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.proto.controller.GroupsReply;
-import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.server.remoting.FakeControllerService;
 import java.io.IOException;
 import java.net.URI;
@@ -185,10 +184,6 @@ class SignInTest {
                         .statusCode());
         assertEquals(
                 400, post("/api/v1/switch-over", "{\"machine\":\"a\"}", cookie).statusCode());
-        cluster.withoutDrain.add(new NodeId("n2"));
-        HttpResponse<String> tooOld = post("/api/v1/drain", REPLICA, cookie);
-        assertEquals(409, tooOld.statusCode());
-        assertTrue(tooOld.body().contains("[n2]"), tooOld.body());
         assertEquals(1, cluster.service.calls.size());
     }
 

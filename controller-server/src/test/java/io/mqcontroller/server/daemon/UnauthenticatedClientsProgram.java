@@ -154,7 +154,11 @@ final class UnauthenticatedClientsProgram {
             try (RawClient peer = new RawClient(daemons.ports.get(node))) {
                 peer.writeInt(FrameDecoder.PEER_PREFACE);
                 Hello.Builder hello = ((Hello) messages.fill(Hello.newBuilder()))
-                        .toBuilder().setProtocolVersion(1).setCluster("test").setWantedNodeId("n" + node);
+                        .toBuilder()
+                                .setProtocolVersion(1)
+                                .setNewestFormat(random.nextInt(7, 11))
+                                .setCluster("test")
+                                .setWantedNodeId("n" + node);
                 peer.writeFrame(
                         random.nextInt(4) == 0
                                 ? frame

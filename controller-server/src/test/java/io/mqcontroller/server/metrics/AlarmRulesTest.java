@@ -239,7 +239,8 @@ class AlarmRulesTest {
                 List.of(),
                 StoreHealth.SOUND,
                 Configuration.ofVoters(List.of(SELF, PEER)),
-                0);
+                0,
+                true);
         try (Metrics metrics = new Metrics("1.2.3", folder)) {
             new RaftMetrics(metrics).watch(() -> status);
             ControllerMetrics controller = new ControllerMetrics(metrics);

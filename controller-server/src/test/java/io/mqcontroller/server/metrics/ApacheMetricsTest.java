@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ElectionReason;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.raft.core.Configuration;
 import io.mqcontroller.raft.core.LogPosition;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.core.RaftStatus;
 import io.mqcontroller.raft.core.Rejection;
 import io.mqcontroller.raft.core.RoleName;
+import io.mqcontroller.raft.core.StoreHealth;
 import io.mqcontroller.raft.node.ProposalResult;
 import io.mqcontroller.server.http.HttpPage;
 import io.mqcontroller.server.remoting.RequestCode;
@@ -52,7 +54,22 @@ class ApacheMetricsTest {
     private RaftStatus status() {
         LogPosition nowhere = new LogPosition(0, 0);
         return new RaftStatus(
-                new NodeId("n0"), role, true, 1, Optional.empty(), 0, 0, nowhere, 0, nowhere, 0, List.of());
+                new NodeId("n0"),
+                role,
+                true,
+                1,
+                Optional.empty(),
+                0,
+                0,
+                nowhere,
+                0,
+                nowhere,
+                0,
+                List.of(),
+                StoreHealth.SOUND,
+                Configuration.NONE,
+                0,
+                false);
     }
 
     private String scrape() {

@@ -396,7 +396,8 @@ class MetricsTest {
                 followers,
                 StoreHealth.SOUND,
                 Configuration.ofVoters(members),
-                1);
+                1,
+                true);
     }
 
     private static void assertHas(String text, String line) {

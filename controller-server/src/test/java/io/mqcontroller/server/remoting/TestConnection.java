@@ -100,7 +100,8 @@ final class TestConnection {
                 List.of(),
                 StoreHealth.SOUND,
                 configuration,
-                0);
+                0,
+                leader != null);
     }
 
     /** @return whether the connection is still open */

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** Says whether a broker encrypts the replication of its commit log; {@code replicationTls}. */
 @NullMarked
 public enum ReplicationTlsMode {
-    /** Never. An older agent, an unmodified broker and a broker without certificates behave like this. */
+    /** Never. An unmodified broker and a broker without certificates behave like this. */
     OFF,
     /** With every replica that can. */
     PERMISSIVE,

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /**
  * The core's own part of a snapshot: sessions and configuration. Format 1 is {@link Sessions} alone, for snapshots that
- * were taken while the first boot's configuration was in force, so that members of an older version can read them.
+ * were taken while the first boot's configuration was in force: that one is in no entry.
  * Format 2 is: 2 (1 byte), index of the configuration (8), length of the configuration (4),
  * {@link ConfigurationFormat}, and the sessions as in format 1.
  */

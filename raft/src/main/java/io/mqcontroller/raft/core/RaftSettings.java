@@ -98,38 +98,6 @@ public record RaftSettings(NodeId self, Configuration bootstrap, Timing timing, 
         }
     }
 
-    /** All settings side by side, for callers of old; new ones name {@link Timing}, {@link Limits}, {@link Snapshots}. */
-    public RaftSettings(
-            NodeId self,
-            Configuration bootstrap,
-            long electionTimeoutMs,
-            long heartbeatIntervalMs,
-            long tickMs,
-            int maxEntriesPerAppend,
-            int maxBytesPerAppend,
-            int maxInflightAppends,
-            long maxUncommittedBytes,
-            int maxEntryBytes,
-            long snapshotThresholdEntries,
-            long snapshotThresholdBytes,
-            long retainedEntries,
-            int snapshotChunkBytes,
-            int maxSessions,
-            long readLeaseMs) {
-        this(
-                self,
-                bootstrap,
-                new Timing(electionTimeoutMs, heartbeatIntervalMs, tickMs, readLeaseMs),
-                new Limits(
-                        maxEntriesPerAppend,
-                        maxBytesPerAppend,
-                        maxInflightAppends,
-                        maxUncommittedBytes,
-                        maxEntryBytes,
-                        maxSessions),
-                new Snapshots(snapshotThresholdEntries, snapshotThresholdBytes, retainedEntries, snapshotChunkBytes));
-    }
-
     /** The longest lease of reads that is sound with this election timeout; not positive if there is none. */
     public static long longestReadLeaseMs(long electionTimeoutMs) {
         return Math.min(8 * electionTimeoutMs / 10, 9 * (electionTimeoutMs - 1) / 11 - 1);

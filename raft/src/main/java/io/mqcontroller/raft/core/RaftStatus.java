@@ -36,72 +36,25 @@ public record RaftStatus(
         Configuration configuration,
         long configurationIndex,
         boolean caughtUp) {
-    /** The status of a member that is caught up if it knows a leader, and has applied its own commit index. */
-    public RaftStatus(
-            NodeId self,
-            RoleName role,
-            boolean ready,
-            long term,
-            Optional<NodeId> leader,
-            long commitIndex,
-            long appliedIndex,
-            LogPosition last,
-            long durableIndex,
-            LogPosition snapshot,
-            long uncommittedBytes,
-            List<FollowerStatus> followers,
-            StoreHealth health,
-            Configuration configuration,
-            long configurationIndex) {
-        this(
+    /** The status of a member that has not started. */
+    public static RaftStatus notStarted(NodeId self) {
+        return new RaftStatus(
                 self,
-                role,
-                ready,
-                term,
-                leader,
-                commitIndex,
-                appliedIndex,
-                last,
-                durableIndex,
-                snapshot,
-                uncommittedBytes,
-                followers,
-                health,
-                configuration,
-                configurationIndex,
-                leader.isPresent() && appliedIndex >= commitIndex);
-    }
-
-    /** The status of a member whose store is sound. */
-    public RaftStatus(
-            NodeId self,
-            RoleName role,
-            boolean ready,
-            long term,
-            Optional<NodeId> leader,
-            long commitIndex,
-            long appliedIndex,
-            LogPosition last,
-            long durableIndex,
-            LogPosition snapshot,
-            long uncommittedBytes,
-            List<FollowerStatus> followers) {
-        this(
-                self,
-                role,
-                ready,
-                term,
-                leader,
-                commitIndex,
-                appliedIndex,
-                last,
-                durableIndex,
-                snapshot,
-                uncommittedBytes,
-                followers,
+                RoleName.FOLLOWER,
+                false,
+                0,
+                Optional.empty(),
+                0,
+                0,
+                LogPosition.ZERO,
+                0,
+                LogPosition.ZERO,
+                0,
+                List.of(),
                 StoreHealth.SOUND,
                 Configuration.NONE,
-                0);
+                0,
+                false);
     }
 
     public RaftStatus {

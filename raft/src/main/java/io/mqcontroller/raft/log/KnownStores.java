@@ -77,20 +77,15 @@ public final class KnownStores {
      * @param replaces whether the store says that it takes the place of a damaged one: then it does
      */
     public synchronized boolean isStoreOf(NodeId member, long number, boolean replaces) throws IOException {
-        if (!mayBeStoreOf(member, number, replaces)) {
+        Long known = members.get(member);
+        if (known == null ? members.size() >= MAX_MEMBERS : known != number && !replaces) {
             return false;
         }
-        if (!Long.valueOf(number).equals(members.get(member))) {
+        if (!Long.valueOf(number).equals(known)) {
             put(keyOf(member.value()), number);
             members.put(member, number);
         }
         return true;
-    }
-
-    /** What {@link #isStoreOf} would return; remembers nothing. */
-    public synchronized boolean mayBeStoreOf(NodeId member, long number, boolean replaces) {
-        Long known = members.get(member);
-        return known == null ? members.size() < MAX_MEMBERS : known == number || replaces;
     }
 
     /** The numbers of the other members' stores. */

@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.SortedSet;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -165,14 +165,14 @@ public final class RaftNode implements AutoCloseable {
         return done;
     }
 
-    /** Members that have answered this one, and whose application does not name this capability. Any thread. */
-    public SortedSet<NodeId> without(String capability) {
-        return transport.without(capability);
+    /** See {@link Transport#formats}. */
+    public SortedMap<NodeId, Integer> formats() {
+        return transport.formats();
     }
 
-    /** Whether all other members have answered this one, and their application names this capability. Any thread. */
-    public boolean allHave(String capability) {
-        return transport.allHave(capability);
+    /** See {@link Transport#commonFormat}. */
+    public int commonFormat() {
+        return transport.commonFormat();
     }
 
     /**
@@ -182,13 +182,6 @@ public final class RaftNode implements AutoCloseable {
      */
     public CompletableFuture<MembershipResult> changeMembership(MembershipChange change) {
         CompletableFuture<MembershipResult> done = new CompletableFuture<>();
-        SortedSet<NodeId> older = transport.without(Transport.MEMBERSHIP);
-        if (!older.isEmpty()) {
-            // Older members would stop at the entry, and with enough of them the cluster.
-            done.complete(new MembershipResult.NotAdmitted(
-                    older + " run a version that does not support membership changes: upgrade them first"));
-            return done;
-        }
         if (!mailbox.offer(new Input.Change(change, done))) {
             listener.onMailboxFull("membership change");
             done.complete(new MembershipResult.NotDone(MembershipRejection.NOT_LEADER, Optional.empty()));

@@ -35,9 +35,4 @@ public record RememberedStores(NumberedStore store) implements PeerStores {
     public boolean isStoreOf(NodeId peer, long number, boolean replaces) throws IOException {
         return store.knownStores().isStoreOf(peer, number, replaces);
     }
-
-    @Override
-    public boolean mayBeStoreOf(NodeId peer, long number, boolean replaces) {
-        return store.knownStores().mayBeStoreOf(peer, number, replaces);
-    }
 }

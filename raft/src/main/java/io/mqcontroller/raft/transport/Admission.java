@@ -50,26 +50,13 @@ final class Admission {
      * @param then told whether it is refused, perhaps on another thread; not at all if the process is ending
      */
     void decide(Hello hello, Consumer<Optional<Refused>> then) {
-        decide(hello, settings.stores()::isStoreOf, then);
-    }
-
-    /** Tells what {@link #decide} would, and remembers nothing. */
-    void preview(Hello hello, Consumer<Optional<Refused>> then) {
-        decide(hello, settings.stores()::mayBeStoreOf, then);
-    }
-
-    private interface StoreCheck {
-        boolean passes(NodeId peer, long number, boolean replaces) throws IOException;
-    }
-
-    private void decide(Hello hello, StoreCheck check, Consumer<Optional<Refused>> then) {
         Optional<Refused> refused = refusalOf(hello);
         if (refused.isPresent()) {
             then.accept(refused);
             return;
         }
         try {
-            blocking.execute(() -> then.accept(refusalOfStore(hello, check)));
+            blocking.execute(() -> then.accept(refusalOfStore(hello)));
         } catch (RejectedExecutionException closing) {
             LOG.atDebug().addKeyValue("reason", "stopping").log("event=hello_not_decided");
         }
@@ -107,11 +94,11 @@ final class Admission {
         return Optional.empty();
     }
 
-    private Optional<Refused> refusalOfStore(Hello hello, StoreCheck check) {
+    private Optional<Refused> refusalOfStore(Hello hello) {
         String dialler = RefusalLog.said(hello.getNodeId());
         try {
             NodeId member = new NodeId(hello.getNodeId());
-            if (check.passes(member, hello.getStoreNumber(), hello.getReplacesLost())) {
+            if (settings.stores().isStoreOf(member, hello.getStoreNumber(), hello.getReplacesLost())) {
                 return Optional.empty();
             }
             return Optional.of(new Refused(

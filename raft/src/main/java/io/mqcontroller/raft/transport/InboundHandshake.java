@@ -2,6 +2,7 @@ package io.mqcontroller.raft.transport;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
+import io.mqcontroller.proto.config.Release;
 import io.mqcontroller.proto.frame.Admitted;
 import io.mqcontroller.proto.frame.FrameDecoder;
 import io.mqcontroller.proto.frame.FrameWriter;
@@ -23,18 +24,13 @@ import java.util.function.Consumer;
  * Authenticates a peer that has dialled, and then has {@link Admission} decide on it. The order is hello, challenge, the dialling
  * member's proof, and only then the reply with this member's proof. Where a proof is demanded, nothing is stored or told before it.
  *
- * <p>Older members wait for the reply before they send their proof. Any client can pose as one, so this member proves itself first
- * only while its own connection to that member shows an older version. The store is recorded after the proof in both orders.
- *
  * <p>Owned by the connection's event loop.
  */
 final class InboundHandshake {
-    private static final long VERSION_POLL_MS = 10;
-
     private enum Step {
         AWAITS_HELLO,
         AWAITS_PROOF,
-        /** Waits for the throttle, for the version of the peer, or for the disk. */
+        /** Waits for the throttle or for the disk. */
         WAITS,
         DONE,
         REFUSED
@@ -43,7 +39,6 @@ final class InboundHandshake {
     private final ChannelHandlerContext ctx;
     private final PeerSettings settings;
     private final Admission admission;
-    private final PeerLinks links;
     private final PeerSecurity security;
     private final RefusalLog refusals;
     private final Consumer<Hello> welcome;
@@ -53,22 +48,18 @@ final class InboundHandshake {
     private ByteString challenge = ByteString.EMPTY;
     private boolean authenticated;
     private boolean prefaced;
-    private boolean replied;
-    private boolean admitted;
 
     /** @param welcome called once, when the frames of the connection count as the member's */
     InboundHandshake(
             ChannelHandlerContext ctx,
             PeerSettings settings,
             Admission admission,
-            PeerLinks links,
             PeerSecurity security,
             RefusalLog refusals,
             Consumer<Hello> welcome) {
         this.ctx = ctx;
         this.settings = settings;
         this.admission = admission;
-        this.links = links;
         this.security = security;
         this.refusals = refusals;
         this.welcome = welcome;
@@ -114,16 +105,19 @@ final class InboundHandshake {
             refuseUnauthenticated(reason, reason);
             return;
         }
+        Optional<String> tooOld = PeerRelease.of(frame.getHello()).rejection(RefusalLog.said(hello.getNodeId()));
+        if (tooOld.isPresent()) {
+            refuseUnauthenticated(tooOld.get(), tooOld.get());
+            return;
+        }
         challenge = security.secret().isPresent() ? SecretProof.random() : ByteString.EMPTY;
         if (security.isCertified(ctx.channel(), peer())) {
             onAuthentication(true, "");
         } else if (security.secret().isEmpty()) {
             onAuthentication(false, "has no certificate for that id, and this member has no secret");
-        } else if (frame.getHello().getCapabilitiesList().contains(PeerProof.DIALLER_FIRST)) {
+        } else {
             step = Step.AWAITS_PROOF;
             send(PeerFrame.newBuilder().setChallenge(Challenge.newBuilder().setChallenge(challenge)));
-        } else {
-            awaitVersionOfPeer(settings.silenceTimeoutMs() / 2);
         }
     }
 
@@ -132,36 +126,6 @@ final class InboundHandshake {
                 .clearCapabilities()
                 .setUnknownFields(UnknownFieldSet.getDefaultInstance())
                 .build();
-    }
-
-    private void awaitVersionOfPeer(long leftMs) {
-        Optional<PeerLink> link = links.findOrOpen(peer());
-        boolean known = link.filter(PeerLink::isReady).isPresent();
-        if (link.isPresent() && !known && leftMs > 0) {
-            link.get().greet();
-            later(VERSION_POLL_MS, () -> awaitVersionOfPeer(leftMs - VERSION_POLL_MS));
-            return;
-        }
-        boolean older = known && link.get().lacks(PeerProof.DIALLER_FIRST);
-        if (!security.demandsProof() && security.distrustOf(ctx.channel()).isEmpty()) {
-            admission.decide(hello, onLoop(refusal -> replyBeforeProof(refusal, older, true)));
-        } else if (older) {
-            admission.preview(hello, onLoop(refusal -> replyBeforeProof(refusal, true, false)));
-        } else {
-            onAuthentication(
-                    false,
-                    "uses the handshake of an older version, but no older member responds at the address of that id");
-        }
-    }
-
-    private void replyBeforeProof(Optional<Refused> refusal, boolean withProof, boolean admits) {
-        reply(refusal, withProof);
-        if (refusal.isEmpty()) {
-            step = Step.AWAITS_PROOF;
-            if (admits) {
-                admit();
-            }
-        }
     }
 
     private void checkProof(ByteString given) {
@@ -185,10 +149,7 @@ final class InboundHandshake {
     private void onAuthentication(boolean proved, String fault) {
         authenticated = proved;
         Optional<String> distrust = proved ? Optional.empty() : security.distrustOf(ctx.channel());
-        if (admitted) {
-            step = Step.DONE;
-            security.onAccepted(ctx.channel(), peer(), proved);
-        } else if (distrust.isPresent()) {
+        if (distrust.isPresent()) {
             security.onAccepted(ctx.channel(), peer(), false);
             refuseUnauthenticated(
                     "the peer that calls itself " + RefusalLog.said(hello.getNodeId()) + " is rejected: "
@@ -200,7 +161,8 @@ final class InboundHandshake {
                     "the peer that calls itself " + RefusalLog.said(hello.getNodeId()) + " " + fault,
                     "authentication failed: a member needs the secret of the members, or a certificate for its id");
         } else {
-            // Now, because an older member sends long frames right behind its proof. They wait for the decision.
+            // Before the decision, which waits for the disk: unauthenticated connections must not displace this one
+            // meanwhile.
             Admitted.fire(ctx.channel());
             ctx.channel().config().setAutoRead(false);
             admission.decide(hello, onLoop(this::onDecided));
@@ -208,40 +170,29 @@ final class InboundHandshake {
     }
 
     private void onDecided(Optional<Refused> refusal) {
-        if (!replied) {
-            reply(refusal, authenticated);
-        } else {
-            refusal.ifPresent(refused -> abort(refused.reason()));
-        }
+        reply(refusal);
         if (refusal.isEmpty()) {
             step = Step.DONE;
             security.onAccepted(ctx.channel(), peer(), authenticated);
-            admit();
+            welcome.accept(hello);
             ctx.channel().config().setAutoRead(true);
         }
     }
 
-    private void admit() {
-        admitted = true;
-        Admitted.fire(ctx.channel());
-        welcome.accept(hello);
-    }
-
-    private void reply(Optional<Refused> refusal, boolean withProof) {
+    private void reply(Optional<Refused> refusal) {
         HelloReply.Builder reply = HelloReply.newBuilder()
                 .setProtocolVersion(InboundPeerHandler.PROTOCOL_VERSION)
                 .setIncarnation(settings.stores().ownIncarnation())
                 .setReplacesLost(settings.stores().ownReplacesLost())
-                .addCapabilities(Transport.MEMBERSHIP)
-                .addCapabilities(PeerProof.DIALLER_FIRST)
-                .addAllCapabilities(settings.capabilities())
+                .setNewestFormat(Release.NEWEST_FORMAT)
+                .setSoftwareVersion(settings.version())
+                .addAllCapabilities(PeerRelease.NAMES_FOR_0_7_0)
                 .setChallenge(challenge);
-        if (withProof) {
+        if (authenticated) {
             PeerProof proof = new PeerProof(
                     settings.cluster(), hello.getNodeId(), settings.self().value(), hello.getNonce(), challenge);
             security.secret().ifPresent(secret -> reply.setProof(proof.make(PeerProof.By.ACCEPTING, secret)));
         }
-        replied = true;
         if (refusal.isEmpty()) {
             send(PeerFrame.newBuilder().setHelloReply(reply));
         } else {

@@ -12,8 +12,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledFuture;
@@ -33,9 +31,6 @@ final class InboundPeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
     private final Admission admission;
     private final PeerLinks links;
     private final PeerSecurity security;
-
-    /** Frames of an authenticated member that arrived while its store was being recorded. */
-    private final List<PeerFrame> early = new ArrayList<>();
 
     private InboundHandshake handshake;
     private Optional<NodeId> from = Optional.empty();
@@ -61,8 +56,7 @@ final class InboundPeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
-        handshake =
-                new InboundHandshake(ctx, settings, admission, links, security, refusals, hello -> welcome(ctx, hello));
+        handshake = new InboundHandshake(ctx, settings, admission, security, refusals, hello -> welcome(ctx, hello));
         long timeoutMs = settings.silenceTimeoutMs();
         watching = ctx.executor()
                 .scheduleAtFixedRate(() -> closeIfSilent(ctx), timeoutMs, timeoutMs / 2, TimeUnit.MILLISECONDS);
@@ -81,13 +75,10 @@ final class InboundPeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
             return;
         }
         PeerFrame frame = PeerFrame.parseFrom(payload.nioBuffer());
-        if (!handshake.isDone()) {
-            handshake.onFrame(frame);
-        }
-        if (from.isPresent()) {
+        if (handshake.isDone()) {
             deliver(ctx, frame);
-        } else if (handshake.isAuthenticated()) {
-            early.add(frame);
+        } else {
+            handshake.onFrame(frame);
         }
     }
 
@@ -132,9 +123,6 @@ final class InboundPeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
             // The connection was closed while it was decided on: then no later event will remove it.
             inbound.remove(peer, ctx.channel());
         }
-        early.forEach(frame -> deliver(ctx, frame));
-        early.clear();
-        ctx.flush();
     }
 
     @Override

@@ -131,13 +131,13 @@ public final class NettyTransport implements Transport {
     }
 
     @Override
-    public SortedSet<NodeId> without(String capability) {
-        return links.without(capability);
+    public SortedMap<NodeId, Integer> formats() {
+        return links.formats();
     }
 
     @Override
-    public boolean allHave(String capability) {
-        return links.allHave(capability);
+    public int commonFormat() {
+        return links.commonFormat();
     }
 
     @Override

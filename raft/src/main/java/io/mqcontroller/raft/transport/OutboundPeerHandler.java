@@ -1,6 +1,7 @@
 package io.mqcontroller.raft.transport;
 
 import com.google.protobuf.ByteString;
+import io.mqcontroller.proto.config.Release;
 import io.mqcontroller.proto.frame.FrameDecoder;
 import io.mqcontroller.proto.frame.FrameWriter;
 import io.mqcontroller.proto.frame.SecretProof;
@@ -16,8 +17,8 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelPromise;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
-import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -71,7 +72,9 @@ final class OutboundPeerHandler extends ChannelDuplexHandler {
                         .setReplacesLost(settings.stores().ownReplacesLost())
                         .setAddress(settings.address())
                         .setDialledByFile(byFile)
-                        .addCapabilities(PeerProof.DIALLER_FIRST)
+                        .setNewestFormat(Release.NEWEST_FORMAT)
+                        .setSoftwareVersion(settings.version())
+                        .addAllCapabilities(PeerRelease.NAMES_FOR_0_7_0)
                         .setNonce(nonce))
                 .build();
     }
@@ -155,16 +158,16 @@ final class OutboundPeerHandler extends ChannelDuplexHandler {
             end(ctx, "the peer at that address did not authenticate as " + peer + said);
             return;
         }
-        if (!reply.getChallenge().isEmpty() && security.secret().isPresent()) {
-            // An older member sends its challenge only now, with its own proof.
-            prove(ctx, reply.getChallenge());
-        }
-        if (reply.getRefusal().isEmpty()) {
-            welcomed = true;
-            link.onReady(ctx.channel(), new HashSet<>(reply.getCapabilitiesList()), !reply.getReplacesLost());
-        } else {
+        PeerRelease release = PeerRelease.of(reply);
+        Optional<String> tooOld = release.rejection(peer.value());
+        if (!reply.getRefusal().isEmpty()) {
             link.onRefused(ctx.channel(), reply.getRefusalKind());
             end(ctx, "rejected by the peer: " + RefusalLog.said(reply.getRefusal()));
+        } else if (tooOld.isPresent()) {
+            end(ctx, tooOld.get());
+        } else {
+            welcomed = true;
+            link.onReady(ctx.channel(), release.format(), !reply.getReplacesLost());
         }
     }
 

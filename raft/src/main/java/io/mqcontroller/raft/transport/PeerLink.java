@@ -2,6 +2,7 @@ package io.mqcontroller.raft.transport;
 
 import static io.mqcontroller.proto.log.Quoted.quoted;
 
+import io.mqcontroller.proto.config.Release;
 import io.mqcontroller.proto.frame.FrameDecoder;
 import io.mqcontroller.proto.frame.FrameWriter;
 import io.mqcontroller.proto.raft.HelloRefusal;
@@ -18,7 +19,6 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
@@ -67,8 +67,8 @@ final class PeerLink {
     private final AtomicLong queuedBytes = new AtomicLong();
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
 
-    /** The capabilities that the peer named when it last answered. */
-    private volatile Set<String> capabilities = Set.of();
+    /** The newest format that the peer read when it last answered; until then, the one that every peer reads. */
+    private volatile int format = Release.OLDEST_PEER_FORMAT;
 
     private volatile boolean welcomed;
 
@@ -129,23 +129,12 @@ final class PeerLink {
         return answeredByFile;
     }
 
-    /** Whether the peer has answered on a connection that is still open, so that its capabilities are current. */
-    boolean isReady() {
-        return state == State.READY;
-    }
-
     boolean hasAnswered() {
         return welcomed;
     }
 
-    /** Whether the peer has answered, without naming this capability. */
-    boolean lacks(String capability) {
-        return welcomed && !capabilities.contains(capability);
-    }
-
-    /** Whether the peer has answered, and named this capability. */
-    boolean has(String capability) {
-        return welcomed && capabilities.contains(capability);
+    int format() {
+        return format;
     }
 
     /** Dials the peer, unless it is connected or a pause is under way. From any thread. */
@@ -274,11 +263,11 @@ final class PeerLink {
      *
      * @param remembers whether it would know if it had met this member with another store
      */
-    void onReady(Channel answered, Set<String> known, boolean remembers) {
+    void onReady(Channel answered, int newestFormat, boolean remembers) {
         if (state != State.DIALLING || !channel.equals(Optional.of(answered))) {
             return;
         }
-        capabilities = Set.copyOf(known);
+        format = newestFormat;
         welcomed = true;
         state = State.READY;
         answeredByFile = isByFile();

@@ -3,6 +3,7 @@ package io.mqcontroller.raft.transport;
 import static io.mqcontroller.proto.log.Quoted.quoted;
 
 import io.mqcontroller.proto.config.Addresses;
+import io.mqcontroller.proto.config.Release;
 import io.mqcontroller.raft.core.NodeId;
 import java.net.InetSocketAddress;
 import java.util.Collections;
@@ -122,15 +123,6 @@ final class PeerLinks implements AutoCloseable {
         });
     }
 
-    /** The link to a member of the configuration or of the settings. Never dials an address that only a hello has named. */
-    synchronized Optional<PeerLink> findOrOpen(NodeId peer) {
-        InetSocketAddress inSettings = settings.peers().get(peer);
-        if (!closed && inSettings != null && find(peer).isEmpty()) {
-            unknown.put(peer, open(peer, PeerAddresses.only(inSettings)));
-        }
-        return find(peer);
-    }
-
     /** Remembers at which of this member's addresses a peer has found it. */
     void onDialled(NodeId peer, boolean byFile) {
         foundByFile.put(peer, byFile);
@@ -166,18 +158,18 @@ final class PeerLinks implements AutoCloseable {
         return addresses;
     }
 
-    SortedSet<NodeId> without(String capability) {
-        SortedSet<NodeId> peers = new TreeSet<>();
+    SortedMap<NodeId, Integer> formats() {
+        SortedMap<NodeId, Integer> formats = new TreeMap<>();
         named.forEach((peer, link) -> {
-            if (link.lacks(capability)) {
-                peers.add(peer);
+            if (link.hasAnswered()) {
+                formats.put(peer, link.format());
             }
         });
-        return peers;
+        return formats;
     }
 
-    boolean allHave(String capability) {
-        return named.values().stream().allMatch(link -> link.has(capability));
+    int commonFormat() {
+        return named.values().stream().mapToInt(PeerLink::format).reduce(Release.NEWEST_FORMAT, Math::min);
     }
 
     /** Dials the peers that are not connected. */

@@ -15,9 +15,6 @@ import java.util.Optional;
  * @param challenge of the accepting member
  */
 record PeerProof(String cluster, String dialling, String accepting, ByteString nonce, ByteString challenge) {
-    /** Capability of members that prove themselves when they dial, before the accepting member does. */
-    static final String DIALLER_FIRST = "dialler-proves-first";
-
     /** The end that proves itself. */
     enum By {
         DIALLING,

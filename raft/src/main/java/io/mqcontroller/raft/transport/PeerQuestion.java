@@ -97,7 +97,11 @@ final class PeerQuestion extends SimpleChannelInboundHandler<ByteBuf> {
         } else if (!frame.hasHelloReply() || !reply.getRefusal().isEmpty()) {
             incarnation.completeExceptionally(new IOException("refused: " + RefusalLog.said(reply.getRefusal())));
         } else {
-            incarnation.complete(reply.getIncarnation());
+            PeerRelease.of(reply)
+                    .rejection(wanted.value())
+                    .ifPresentOrElse(
+                            tooOld -> incarnation.completeExceptionally(new IOException(tooOld)),
+                            () -> incarnation.complete(reply.getIncarnation()));
         }
     }
 

@@ -3,7 +3,6 @@ package io.mqcontroller.raft.transport;
 import io.mqcontroller.raft.core.NodeId;
 import java.net.InetSocketAddress;
 import java.util.Collections;
-import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -18,7 +17,7 @@ import java.util.TreeMap;
  * @param silenceTimeoutMs a connection on which the other side has answered nothing for this long is given up; pings go
  *     out at a quarter of it
  * @param stores which store each member comes with
- * @param capabilities what the application of this member knows, by names of its own; told to every peer that dials
+ * @param version of this member's release, for its peers; empty if it has none
  */
 public record PeerSettings(
         String cluster,
@@ -27,7 +26,7 @@ public record PeerSettings(
         SortedMap<NodeId, InetSocketAddress> peers,
         long silenceTimeoutMs,
         PeerStores stores,
-        List<String> capabilities) {
+        String version) {
     public PeerSettings {
         Objects.requireNonNull(cluster, "cluster");
         Objects.requireNonNull(self, "self");
@@ -40,18 +39,6 @@ public record PeerSettings(
             throw new IllegalArgumentException("the silence timeout is from 4 ms on: " + silenceTimeoutMs + " ms");
         }
         peers = Collections.unmodifiableSortedMap(new TreeMap<>(peers));
-        capabilities = List.copyOf(capabilities);
-    }
-
-    /** The settings of an application without capabilities. */
-    public PeerSettings(
-            String cluster,
-            NodeId self,
-            String address,
-            SortedMap<NodeId, InetSocketAddress> peers,
-            long silenceTimeoutMs,
-            PeerStores stores) {
-        this(cluster, self, address, peers, silenceTimeoutMs, stores, List.of());
     }
 
     /**
@@ -68,6 +55,6 @@ public record PeerSettings(
             PeerStores stores) {
         SortedMap<NodeId, InetSocketAddress> peers = new TreeMap<>(members);
         peers.remove(self);
-        return new PeerSettings(cluster, self, "", peers, silenceTimeoutMs, stores);
+        return new PeerSettings(cluster, self, "", peers, silenceTimeoutMs, stores, "");
     }
 }

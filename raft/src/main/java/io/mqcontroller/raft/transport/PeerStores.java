@@ -46,12 +46,4 @@ public interface PeerStores {
      * @param replaces the store says that it takes the place of a damaged one: then it does
      */
     boolean isStoreOf(NodeId peer, long number, boolean replaces) throws IOException;
-
-    /**
-     * What {@link #isStoreOf} would return. Asked about a peer that has not authenticated yet, so an implementation that is used
-     * with a {@link PeerSecurity#secret} should override it and remember nothing. Blocks.
-     */
-    default boolean mayBeStoreOf(NodeId peer, long number, boolean replaces) throws IOException {
-        return isStoreOf(peer, number, replaces);
-    }
 }

@@ -12,9 +12,6 @@ import java.util.concurrent.CompletableFuture;
  * At first it reaches the members that it was made with.
  */
 public interface Transport extends AutoCloseable {
-    /** Capability of members that know entries about members. */
-    String MEMBERSHIP = "membership";
-
     /** Sets the receiver; before that nothing is delivered. Called once. */
     void start(Receiver receiver);
 
@@ -42,16 +39,16 @@ public interface Transport extends AutoCloseable {
     void refuse(SortedSet<NodeId> removed);
 
     /** Ends the connection over which this member sends, because of what it has sent. It may dial again. Any thread. */
-    default void hangUp(NodeId peer, String reason) {}
+    void hangUp(NodeId peer, String reason);
 
     /** Dials all members that are not connected, without anything to send. Any thread. */
     void greet();
 
-    /** The members that have answered, and are of a version that does not name this capability. Any thread. */
-    SortedSet<NodeId> without(String capability);
+    /** The newest storage format that each other member reads, of those that have answered. Any thread. */
+    SortedMap<NodeId, Integer> formats();
 
-    /** Whether all other members have answered, and are of a version that names this capability. Any thread. */
-    boolean allHave(String capability);
+    /** The newest storage format that all members read. A member that has not answered counts as the oldest peer. Any thread. */
+    int commonFormat();
 
     /**
      * Asks the node at an address for its identity, to make it a member. The answer is the incarnation of its store

@@ -48,16 +48,6 @@ class RaftSettingsTest {
     }
 
     @Test
-    void constructorOfOldTakesAllSettingsSideBySide() {
-        NodeId self = new NodeId("a");
-        Configuration alone = Configuration.ofVoters(List.of(self));
-        RaftSettings settings = new RaftSettings(self, alone, 1000, 100, 25, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
-        assertEquals(new RaftSettings.Timing(1000, 100, 25, 11), settings.timing());
-        assertEquals(new RaftSettings.Limits(1, 2, 3, 4, 5, 10), settings.limits());
-        assertEquals(new RaftSettings.Snapshots(6, 7, 8, 9), settings.snapshots());
-    }
-
-    @Test
     void withoutALeaseAnyElectionTimeoutWillDo() {
         assertEquals(0, settings(3, 0).readLeaseMs());
     }

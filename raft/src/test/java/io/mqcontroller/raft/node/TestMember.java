@@ -47,7 +47,7 @@ final class TestMember implements AutoCloseable {
                 SelfRepairingLogStore.open(directory, new StoreOwner("test", self, incarnation), true);
         String address = LoopbackAddress.format(addresses.get(self));
         NettyTransport transport = new NettyTransport(
-                new PeerSettings("test", self, address, peers, 1_000, new RememberedStores(numbered)), loops);
+                new PeerSettings("test", self, address, peers, 1_000, new RememberedStores(numbered), "0.8.0"), loops);
         LogStore store = wrapping.apply(numbered);
         long chance = System.nanoTime() ^ self.hashCode();
         node = new RaftNode(

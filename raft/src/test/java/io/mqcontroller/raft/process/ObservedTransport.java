@@ -46,18 +46,23 @@ final class ObservedTransport implements Transport {
     }
 
     @Override
+    public void hangUp(NodeId peer, String reason) {
+        transport.hangUp(peer, reason);
+    }
+
+    @Override
     public void greet() {
         transport.greet();
     }
 
     @Override
-    public boolean allHave(String capability) {
-        return transport.allHave(capability);
+    public int commonFormat() {
+        return transport.commonFormat();
     }
 
     @Override
-    public SortedSet<NodeId> without(String capability) {
-        return transport.without(capability);
+    public SortedMap<NodeId, Integer> formats() {
+        return transport.formats();
     }
 
     @Override

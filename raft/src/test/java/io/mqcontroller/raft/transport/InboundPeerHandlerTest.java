@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.proto.config.Release;
 import io.mqcontroller.proto.raft.Hello;
 import io.mqcontroller.proto.raft.PeerFrame;
 import io.mqcontroller.raft.codec.MessageCodec;
@@ -38,7 +39,8 @@ class InboundPeerHandlerTest {
             "",
             new TreeMap<>(Map.of(N0, InetSocketAddress.createUnresolved("127.0.0.1", 1))),
             1_000,
-            PeerStores.FORGETFUL);
+            PeerStores.FORGETFUL,
+            "0.8.0");
     private final EmbeddedChannel channel = new EmbeddedChannel(new InboundPeerHandler(
             settings,
             new Transport.Receiver() {
@@ -95,6 +97,7 @@ class InboundPeerHandlerTest {
         return PeerFrame.newBuilder()
                 .setHello(Hello.newBuilder()
                         .setProtocolVersion(1)
+                        .setNewestFormat(Release.NEWEST_FORMAT)
                         .setCluster(cluster)
                         .setNodeId(N0.value())
                         .setWantedNodeId(N1.value()))

@@ -110,7 +110,8 @@ class NettyTransportTest {
                             address,
                             new TreeMap<>(Map.of(peer, InetSocketAddress.createUnresolved("127.0.0.1", peerPort))),
                             silenceMs,
-                            stores),
+                            stores,
+                            "0.8.0"),
                     loops);
             transport.start(this);
             opened.add(transport);
@@ -338,20 +339,24 @@ class NettyTransportTest {
     }
 
     @Test
-    void aPeerOfTheVersionBeforeIsKnownAsOne() throws Exception {
+    void theCommonFormatIsTheOldestPeersUntilEveryMemberHasStatedANewerOne() throws Exception {
         try (ServerSocket old = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             End n0 = new End("c", N0, N1, old.getLocalPort());
             n0.transport.greet();
             try (Socket dialled = old.accept()) {
                 welcome(dialled);
                 await().atMost(PATIENCE).until(() -> n0.welcomes.contains(N1));
-                assertEquals(Set.of(N1), n0.transport.without(Transport.MEMBERSHIP));
+                assertEquals(Map.of(N1, 8), n0.transport.formats());
+                assertEquals(8, n0.transport.commonFormat());
             }
         }
         End n1 = new End("c", N1, N0, freePort());
         End n0 = new End("c", N0, N1, n1.listen(0).port());
+        assertEquals(Map.of(), n0.transport.formats());
+        assertEquals(8, n0.transport.commonFormat(), "before an answer");
         sendUntilReceived(n0, n1);
-        assertEquals(Set.of(), n0.transport.without(Transport.MEMBERSHIP));
+        assertEquals(Map.of(N1, 9), n0.transport.formats());
+        assertEquals(9, n0.transport.commonFormat());
     }
 
     @Test
@@ -530,10 +535,10 @@ class NettyTransportTest {
         return bytes;
     }
 
-    /** Answers the hello as a peer without capabilities. */
+    /** Answers the hello as 0.7.0 does. */
     private static void welcome(Socket dialled) throws IOException {
         byte[] reply = PeerFrame.newBuilder()
-                .setHelloReply(HelloReply.newBuilder().setProtocolVersion(1))
+                .setHelloReply(HelloReply.newBuilder().setProtocolVersion(1).addCapabilities("records-8"))
                 .build()
                 .toByteArray();
         CRC32C checksum = new CRC32C();

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.mqcontroller.proto.frame.FrameDecoder;
+import io.mqcontroller.proto.raft.Challenge;
 import io.mqcontroller.proto.raft.Hello;
 import io.mqcontroller.proto.raft.HelloRefusal;
 import io.mqcontroller.proto.raft.HelloReply;
@@ -31,20 +32,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests what a member with a secret stores and tells before a peer's proof. The peer is a socket that speaks as older members do. */
+/** Tests what a member with a secret stores and tells before a peer's proof. The peer is a socket that speaks as a released member does. */
 class PeerHandshakeTest {
     private static final NodeId N0 = new NodeId("n0");
     private static final NodeId N1 = new NodeId("n1");
     private static final String SECRET = "of-the-members";
     private static final ByteString NONCE = ByteString.copyFromUtf8("nonce");
     private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+    private static final List<String> NAMES_OF_0_4_0 =
+            List.of("membership", "dialler-proves-first", "records-4", "records-5", "records-6", "records-7");
 
     private final EventLoops loops = EventLoops.start("handshake-test", 1);
     private final Map<NodeId, Long> stores = new ConcurrentHashMap<>();
@@ -53,6 +59,7 @@ class PeerHandshakeTest {
     private final List<AutoCloseable> opened = new ArrayList<>();
     private ServerSocket addressOfN0;
     private int port;
+    private NettyTransport n1;
 
     @BeforeEach
     void startMember() throws IOException {
@@ -63,8 +70,9 @@ class PeerHandshakeTest {
                 "",
                 new TreeMap<>(Map.of(N0, InetSocketAddress.createUnresolved("127.0.0.1", addressOfN0.getLocalPort()))),
                 20_000,
-                new Stores());
-        NettyTransport n1 = new NettyTransport(settings, loops, new PeerSecurity() {
+                new Stores(),
+                "0.8.0");
+        n1 = new NettyTransport(settings, loops, new PeerSecurity() {
             @Override
             public Optional<String> secret() {
                 return Optional.of(SECRET);
@@ -91,7 +99,7 @@ class PeerHandshakeTest {
 
     @Test
     void theDiallingMemberProvesItselfBeforeItIsToldAnything() throws IOException {
-        Wire peer = dial(hello("n0", 7).addCapabilities(PeerProof.DIALLER_FIRST));
+        Wire peer = dial(hello("n0", 7));
         PeerFrame first = peer.read();
         assertTrue(first.hasChallenge());
         assertEquals(Map.of(), stores);
@@ -105,58 +113,87 @@ class PeerHandshakeTest {
 
     @Test
     void aWrongProofGetsNothingButTheRejection() throws IOException {
-        Wire peer = dial(hello("n0", 7).addCapabilities(PeerProof.DIALLER_FIRST));
+        Wire peer = dial(hello("n0", 7));
         peer.write(proofOver(peer.read().getChallenge().getChallenge()).answer(Optional.of("guessed")));
-        assertOnlyRejected(peer);
+        assertOnlyTold("authentication failed", peer);
     }
 
     @Test
-    void posingAsAnOlderVersionOfAnUpgradedOrUnknownMemberGetsNothingEither() throws IOException {
-        assertOnlyRejected(dial(hello("invented", 7)));
-        Wire peer = dial(hello("n0", 7));
-        answerAsN0(List.of(PeerProof.DIALLER_FIRST));
-        assertOnlyRejected(peer);
+    void aMemberWithTheHandshakeOfAnOlderReleaseGetsNothingButTheUpgradePath() throws IOException {
+        assertOnlyTold(
+                "n0 runs an older release, but 0.7.0 or later is needed; first upgrade",
+                dial(hello("n0", 7).clearCapabilities()));
     }
 
     @Test
-    void anOlderMemberAndThisOneAuthenticateToEachOtherInBothDirections() throws IOException {
+    void aMemberThatStatesAnOlderVersionIsRejectedByIt() throws IOException {
+        assertOnlyTold(
+                "n0 runs 0.6.0, but", dial(hello("n0", 7).setNewestFormat(8).setSoftwareVersion("0.6.0")));
+    }
+
+    @Test
+    void aMemberThatDoesNotReadTheOldestPeersFormatGetsNoMessages() throws IOException {
+        n1.sendApplication(N0, Bytes.utf8("secret"));
+        Wire accepted = answerAsN0(NAMES_OF_0_4_0);
+        assertThrows(EOFException.class, accepted::read);
+        assertEquals(List.of(), List.copyOf(welcomes));
+        assertEquals(Map.of(), n1.formats());
+    }
+
+    @Test
+    void suchAMemberCannotBeAdded() throws IOException {
+        CompletableFuture<Long> incarnation = n1.incarnationOf(N0, "127.0.0.1:" + addressOfN0.getLocalPort());
+        answerAsN0(NAMES_OF_0_4_0);
+        String message =
+                assertThrows(ExecutionException.class, incarnation::get).getMessage();
+        assertTrue(message.contains("n0 runs an older release, but 0.7.0 or later is needed"), message);
+    }
+
+    @Test
+    void aMemberOf070AndThisOneAuthenticateToEachOtherInBothDirections() throws IOException {
+        List<String> namesOf070 = new ArrayList<>(NAMES_OF_0_4_0);
+        namesOf070.add("records-8");
+        n1.greet();
+        answerAsN0(namesOf070);
+        await().atMost(PATIENCE).until(() -> welcomes.contains(N0));
+        assertEquals(8, n1.commonFormat());
+
         Wire peer = dial(hello("n0", 7));
-        answerAsN0(List.of());
+        peer.write(proofOver(peer.read().getChallenge().getChallenge()).answer(Optional.of(SECRET)));
         HelloReply reply = peer.read().getHelloReply();
-        PeerProof proof = proofOver(reply.getChallenge());
         assertEquals("", reply.getRefusal());
-        assertTrue(proof.isRight(PeerProof.By.ACCEPTING, SECRET, reply.getProof()));
-        assertEquals(Map.of(), stores, "before the proof");
+        assertEquals(namesOf070, reply.getCapabilitiesList(), "a leader of 0.7.0 requires each of them");
+        assertEquals(9, reply.getNewestFormat());
+        assertEquals("0.8.0", reply.getSoftwareVersion());
 
-        // It sends on without waiting.
-        peer.write(proof.answer(Optional.of(SECRET)), application(1), application(1 << 20), application(2));
+        peer.write(application(1), application(1 << 20), application(2));
         await().atMost(PATIENCE).until(() -> received.size() == 3);
         assertEquals(List.of(1, 1 << 20, 2), List.copyOf(received));
         assertEquals(Map.of(N0, 7L), stores);
-        assertEquals(N0, welcomes.peek());
     }
 
     @Test
-    void whileAnOlderMemberRunsAnImpostorStillStoresNothing() throws IOException {
+    void anImpostorCannotReplaceTheStoreOfAMember() throws IOException {
         stores.put(N0, 5L);
         Wire impostor = dial(hello("n0", 7).setReplacesLost(true));
-        answerAsN0(List.of());
         impostor.write(
-                proofOver(impostor.read().getHelloReply().getChallenge()).answer(Optional.of("guessed")),
+                proofOver(impostor.read().getChallenge().getChallenge()).answer(Optional.of("guessed")),
                 application(1));
         assertFalse(impostor.read().getHelloReply().getRefusal().isEmpty());
         assertEquals(Map.of(N0, 5L), stores);
         assertTrue(received.isEmpty());
 
+        Wire member = dial(hello("n0", 7));
+        member.write(proofOver(member.read().getChallenge().getChallenge()).answer(Optional.of(SECRET)));
         assertEquals(
                 HelloRefusal.ANOTHER_STORE,
-                dial(hello("n0", 7)).read().getHelloReply().getRefusalKind(),
+                member.read().getHelloReply().getRefusalKind(),
                 "a member that lost its disk");
     }
 
     @Test
     void aLongFrameBeforeTheProofEndsTheConnection() throws IOException {
-        Wire peer = dial(hello("n0", 7).addCapabilities(PeerProof.DIALLER_FIRST));
+        Wire peer = dial(hello("n0", 7));
         peer.read();
         peer.out.writeInt(FrameDecoder.MAX_FIRST_PAYLOAD_BYTES + 1);
         peer.out.writeInt(0);
@@ -164,21 +201,27 @@ class PeerHandshakeTest {
         assertThrows(EOFException.class, peer::read);
     }
 
-    private void assertOnlyRejected(Wire peer) throws IOException {
+    private void assertOnlyTold(String rejection, Wire peer) throws IOException {
         HelloReply reply = peer.read().getHelloReply();
-        assertTrue(reply.getRefusal().startsWith("authentication failed"), reply.toString());
+        assertTrue(reply.getRefusal().startsWith(rejection), reply.toString());
         assertEquals(
                 HelloReply.getDefaultInstance(),
                 reply.toBuilder().clearRefusal().clearProtocolVersion().build());
         assertEquals(Map.of(), stores);
     }
 
-    /** Accepts this member's own connection to n0, in the older order. */
-    private void answerAsN0(List<String> capabilities) throws IOException {
+    /** Accepts this member's own connection to n0. */
+    private Wire answerAsN0(List<String> capabilities) throws IOException {
         addressOfN0.setSoTimeout((int) PATIENCE.toMillis());
         Wire accepted = new Wire(addressOfN0.accept());
-        PeerProof proof =
-                new PeerProof("c", "n1", "n0", accepted.read().getHello().getNonce(), NONCE);
+        Hello hello = accepted.read().getHello();
+        assertTrue(hello.getCapabilitiesList().contains("dialler-proves-first"), "0.7.0 sends no challenge otherwise");
+        PeerProof proof = new PeerProof("c", "n1", "n0", hello.getNonce(), NONCE);
+        accepted.write(PeerFrame.newBuilder()
+                .setChallenge(Challenge.newBuilder().setChallenge(NONCE))
+                .build());
+        assertTrue(proof.isRight(
+                PeerProof.By.DIALLING, SECRET, accepted.read().getProof().getProof()));
         accepted.write(PeerFrame.newBuilder()
                 .setHelloReply(HelloReply.newBuilder()
                         .setProtocolVersion(1)
@@ -186,8 +229,7 @@ class PeerHandshakeTest {
                         .setChallenge(NONCE)
                         .setProof(proof.make(PeerProof.By.ACCEPTING, SECRET)))
                 .build());
-        assertTrue(proof.isRight(
-                PeerProof.By.DIALLING, SECRET, accepted.read().getProof().getProof()));
+        return accepted;
     }
 
     private static PeerProof proofOver(ByteString challenge) {
@@ -207,6 +249,7 @@ class PeerHandshakeTest {
                 .setNodeId(id)
                 .setWantedNodeId("n1")
                 .setStoreNumber(store)
+                .addCapabilities("dialler-proves-first")
                 .setNonce(NONCE);
     }
 
@@ -269,16 +312,11 @@ class PeerHandshakeTest {
 
         @Override
         public boolean isStoreOf(NodeId peer, long number, boolean replaces) {
-            boolean passes = mayBeStoreOf(peer, number, replaces);
+            boolean passes = replaces || stores.getOrDefault(peer, number) == number;
             if (passes) {
                 stores.put(peer, number);
             }
             return passes;
-        }
-
-        @Override
-        public boolean mayBeStoreOf(NodeId peer, long number, boolean replaces) {
-            return replaces || stores.getOrDefault(peer, number) == number;
         }
     }
 

@@ -100,7 +100,8 @@ class PeerSecurityTest {
                         "",
                         new TreeMap<>(Map.of(peer, InetSocketAddress.createUnresolved("127.0.0.1", port))),
                         2_000,
-                        PeerStores.FORGETFUL),
+                        PeerStores.FORGETFUL,
+                        "0.8.0"),
                 loops,
                 security);
         transport.start(received);

@@ -182,7 +182,8 @@ class InvariantsTest {
                     List.of(),
                     StoreHealth.SOUND,
                     voters,
-                    0);
+                    0,
+                    false);
         }
 
         @Override

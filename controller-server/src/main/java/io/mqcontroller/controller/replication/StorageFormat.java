@@ -1,0 +1,40 @@
+package io.mqcontroller.controller.replication;
+
+import io.mqcontroller.controller.state.BrokerGroup;
+import io.mqcontroller.controller.state.ClusterMetadata;
+import io.mqcontroller.controller.state.MetadataRecord;
+import io.mqcontroller.proto.config.Release;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+
+/** Tells which storage format a record or a state needs. That is never less than the format which every member reads. */
+@NullMarked
+public final class StorageFormat {
+    /** Adds the minimum of a group, and the admission of hosts. */
+    public static final int MINIMUMS_AND_ADMISSIONS = 9;
+
+    private StorageFormat() {}
+
+    static int of(MetadataRecord record) {
+        return switch (record) {
+            case MetadataRecord.MinimumChanged _,
+                    MetadataRecord.AdmissionsBegan _,
+                    MetadataRecord.AdmissionChanged _,
+                    MetadataRecord.ReplicaBound _ -> MINIMUMS_AND_ADMISSIONS;
+            default -> Release.OLDEST_PEER_FORMAT;
+        };
+    }
+
+    /** Visits all groups. */
+    static int of(ClusterMetadata state) {
+        return state.admissionsSinceWallMs() != 0 || hasGroup(state, group -> group.minimum() > 1)
+                ? MINIMUMS_AND_ADMISSIONS
+                : Release.OLDEST_PEER_FORMAT;
+    }
+
+    static boolean hasGroup(ClusterMetadata state, Predicate<BrokerGroup> kind) {
+        boolean[] found = new boolean[1];
+        state.groups().forEach((key, group) -> found[0] |= kind.test(group));
+        return found[0];
+    }
+}

@@ -7,6 +7,7 @@ import io.mqcontroller.proto.controller.OperatorRequest;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.wire.client.FakeController;
+import io.mqcontroller.wire.client.FakeReports;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -78,6 +79,7 @@ final class FixtureControllers implements AutoCloseable {
                     .toList();
             page.clearGroups().addAllGroups(found);
         }
+        FakeReports.completeGroups(reply, request);
         return reply;
     }
 

@@ -14,6 +14,7 @@ import io.mqcontroller.proto.controller.OperatorReply;
 import io.mqcontroller.proto.controller.ReplicaDetails;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
+import io.mqcontroller.proto.controller.UnfitCode;
 import io.mqcontroller.wire.client.FakeController;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -136,6 +137,7 @@ class RollCommandTest {
 
     private void forbidWrites(ReplicaDetails.Builder replica) {
         replica.setUnfit("the brokerPermission of replica " + replica.getBrokerId() + " forbids writes");
+        replica.setUnfitCode(UnfitCode.UNFIT_READ_ONLY);
         if (group.getReplicasList().stream()
                 .skip(1)
                 .noneMatch(slave -> slave.getUnfit().isEmpty())) {

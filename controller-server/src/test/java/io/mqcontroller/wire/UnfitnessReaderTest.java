@@ -13,10 +13,7 @@ import org.junit.jupiter.api.Test;
 
 @NullMarked
 class UnfitnessReaderTest {
-    /** As the agent of 0.5.0 reports it. */
-    private static final String FOREIGN =
-            "its commit log has another history than its master's: their epochs agree, but the"
-                    + " messages at offset 0 differ. After a foreign store, a wrong backup or an unmodified master, run mqctl group rebuild";
+    private static final String FOREIGN = "its commit log has another history than its master's";
 
     @Test
     void theWireAndTheControllerHaveTheSameCodes() {
@@ -29,16 +26,8 @@ class UnfitnessReaderTest {
     }
 
     @Test
-    void aTextWithoutACodeIsRecognisedByItsReleasedWords() {
-        assertEquals(Code.LOG_FOREIGN, codeOf(UnfitCode.UNFIT_UNSPECIFIED, FOREIGN));
-        assertEquals(
-                Code.READ_ONLY,
-                codeOf(UnfitCode.UNFIT_UNSPECIFIED, "the brokerPermission of replica 12 forbids writes"));
-        assertEquals(Code.OTHER, codeOf(UnfitCode.UNFIT_UNSPECIFIED, "its disk is full"));
-    }
-
-    @Test
-    void aTextWithACodeIsNotSearched() {
+    void aTextIsNeverSearched() {
+        assertEquals(Code.OTHER, codeOf(UnfitCode.UNFIT_UNSPECIFIED, FOREIGN));
         assertEquals(Code.STATE_INCOMPLETE, codeOf(UnfitCode.UNFIT_STATE_INCOMPLETE, FOREIGN));
     }
 

@@ -32,7 +32,6 @@ public record GroupHealth(BrokerGroup group, Function<BrokerId, HealthFacts> fac
         if (group.isMaster(id)) {
             return Optional.empty();
         } else if (isReadOnlySlave(id)) {
-            // mqctl up to 0.6.0 knows no codes, and compares this sentence.
             return Optional.of(readOnly(id));
         } else if (own.deliveries().writeOnly()
                 && !members().allMatch(other -> facts.apply(other).deliveries().writeOnly())) {

@@ -22,9 +22,6 @@ import org.jspecify.annotations.NullMarked;
 public record RejectedHistory(BrokerGroup group, LivenessView live, Function<BrokerId, Optional<Unfitness>> unfit) {
     public static final String RUNBOOK = "wrong-volume";
 
-    /** {@code mqctl} up to 0.6.0 knows no codes, and searches for these words. */
-    private static final String REJECTION = "its commit log has another history than its master's";
-
     public static RejectedHistory of(GroupAssessment assessment) {
         return new RejectedHistory(
                 assessment.group(),
@@ -41,11 +38,12 @@ public record RejectedHistory(BrokerGroup group, LivenessView live, Function<Bro
                 : finding;
     }
 
-    /** The cause to show for a replica. An older agent's own text advises a rebuild of the slave. */
+    /** The cause to show for a replica. Its agent cannot know that the other slaves agree. */
     Optional<Unfitness> causeOf(BrokerId id) {
         Optional<BrokerId> master = rejects(id) ? suspect() : Optional.empty();
         return master.isPresent()
-                ? Unfitness.Code.LOG_FOREIGN.because(REJECTION + "; " + advice(master.get()))
+                ? Unfitness.Code.LOG_FOREIGN.because(
+                        "its commit log has another history than its master's; " + advice(master.get()))
                 : unfit.apply(id);
     }
 

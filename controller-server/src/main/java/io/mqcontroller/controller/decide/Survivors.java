@@ -7,7 +7,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Decides whether a group would accept writes with only these replicas in its SyncStateSet. The leader gets them from
- * {@link GroupAssessment#without}. A tool lists them from the leader's report, which also works with older leaders.
+ * {@link GroupAssessment#without}. A tool lists them from the leader's report.
  */
 @NullMarked
 public record Survivors(List<Member> members) {

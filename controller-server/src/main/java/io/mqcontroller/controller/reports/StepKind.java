@@ -20,9 +20,6 @@ public enum StepKind {
     RESUME_ELECTIONS,
     FORESEE_UNCLEAN_ELECTION,
     ELECT_WITH_LOSS,
-    /** This step and the next come only from a leader of an older release. */
-    ALLOW_UNCLEAN_ELECTION,
-    FORBID_UNCLEAN_ELECTION,
     REMOVE_GROUP,
     STOP_COPY
 }

@@ -99,9 +99,7 @@ final class GroupRisks {
                 .flatMap(verdict -> verdict.getSettingsList().stream())
                 .distinct()
                 .toList();
-        if (verdicts.isEmpty()) {
-            add(group, Finding.warn("durability", "unknown", "upgrade the controllers"));
-        } else if (verdicts.stream().allMatch(DurabilityReports::survives)) {
+        if (verdicts.stream().allMatch(DurabilityReports::survives)) {
             add(group, new Finding("durability", found, ""));
         } else if (verdicts.stream()
                 .allMatch(verdict -> DurabilityReports.survives(verdict)
@@ -141,7 +139,7 @@ final class GroupRisks {
                                         "fileReservedTime is " + number(settings, "fileReservedTime")
                                                 + " h, but timed messages may need their commit log files for "
                                                 + timerWaitHours(settings)
-                                                + " h; an agent after 0.5.0 keeps the log that long, and other brokers lose them",
+                                                + " h; the agent keeps the log that long, but an unmodified broker loses them",
                                         "raise fileReservedTime or lower timerMaxDelaySec, and size the disks for the longer one")));
     }
 

@@ -20,10 +20,7 @@ final class TlsModes {
 
     enum Port {
         HTTP("the controllers' HTTP ports", "set httpTlsMode = enforcing", "upgrade the controllers"),
-        BROKER(
-                "the brokers' client ports",
-                REQUIRING_TLS,
-                "only a running agent after 0.5.0 reports its mode and its clients"),
+        BROKER("the brokers' client ports", REQUIRING_TLS, "only a running agent reports its mode and its clients"),
         NAME_SERVER("the name servers", REQUIRING_TLS, "give --namesrv, and check that each one responds");
 
         private final String text;

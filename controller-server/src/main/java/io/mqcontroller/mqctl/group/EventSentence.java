@@ -68,7 +68,7 @@ final class EventSentence {
             return withCause(result);
         }
         String old = names.of(event.getMasterBefore());
-        // The texts are as stable as the codes, which older controllers do not send.
+        // The texts are as stable as the codes, which events in the history of an earlier release lack.
         return switch (event.getCause()) {
             case "master dead" -> old + " failed; " + result;
             case "master restarted" -> old + " restarted; " + result;

@@ -34,7 +34,7 @@ public record GroupCheck(Duration maxAge, long maxBehind, boolean acceptsReadOnl
         switch (GroupReports.stateOf(group)) {
             case NEW -> troubles.add("the group has not elected its first master yet");
             case NO_MASTER -> {
-                GroupProblem problem = GroupReports.replicaProblem(group);
+                GroupProblem problem = group.getReplicaProblem();
                 if (!GroupReports.hasLiveMaster(group)) {
                     troubles.add("the group has no live master");
                 } else if (GroupReports.checkOf(group) != Check.FAILS) {
@@ -79,7 +79,7 @@ public record GroupCheck(Duration maxAge, long maxBehind, boolean acceptsReadOnl
         } else if (replica.getBrokerId() == group.getMaster() || group.getMaster() == 0) {
             return "";
         }
-        SlaveLag lag = SlaveLagText.of(group, replica);
+        SlaveLag lag = replica.getLag();
         if (lag.getAheadBytes() > 0) {
             return "has diverged from its master: its commit log is longer by "
                     + Cell.bytes(lag.getAheadBytes()).shown();

@@ -123,7 +123,7 @@ public final class GroupCheckCommand extends SessionCommand {
         List<String> troubles =
                 new ArrayList<>(new GroupCheck(maxAge, maxBehind, false).troublesOf(group, replica -> true));
         if (GroupReports.checkOf(group) == Check.FAILS) {
-            troubles.add("the group " + GroupReports.withoutName(group, GroupReports.replicaProblem(group)));
+            troubles.add("the group " + GroupReports.withoutName(group, group.getReplicaProblem()));
         }
         return troubles;
     }

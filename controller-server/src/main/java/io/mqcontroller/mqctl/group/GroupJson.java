@@ -88,7 +88,7 @@ final class GroupJson {
         Map<String, @Nullable Object> fields = REPLICA.fields(replica);
         fields.put("role", GroupReports.roleOf(group, replica));
         fields.put("inSync", group.getSyncStateSetList().contains(replica.getBrokerId()));
-        fields.putAll(LAG.fields(slave ? SlaveLagText.of(group, replica) : SlaveLag.getDefaultInstance()));
+        fields.putAll(LAG.fields(slave ? replica.getLag() : SlaveLag.getDefaultInstance()));
         return fields;
     }
 }

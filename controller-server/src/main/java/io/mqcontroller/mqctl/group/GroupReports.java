@@ -58,7 +58,7 @@ public final class GroupReports {
 
     /** What the worst problem of the replicas means for a check. */
     static Check checkOf(GroupDetails group) {
-        return Reason.of(replicaProblem(group).getCode()).map(Reason::check).orElse(Check.BY_REPLICAS);
+        return Reason.of(group.getReplicaProblem().getCode()).map(Reason::check).orElse(Check.BY_REPLICAS);
     }
 
     static boolean hasLiveMaster(GroupDetails group) {
@@ -68,11 +68,6 @@ public final class GroupReports {
     /** Whether the leader finds no slave that is alive, in sync and fit. */
     static boolean lacksSuccessor(GroupDetails group) {
         return has(group, Reason.NO_OTHER_IN_SYNC);
-    }
-
-    /** The worst problem apart from losses and pauses. Older leaders know neither, and report only one problem. */
-    static GroupProblem replicaProblem(GroupDetails group) {
-        return group.hasReplicaProblem() ? group.getReplicaProblem() : group.getProblem();
     }
 
     public static Optional<ReplicaDetails> masterOf(GroupDetails group) {
@@ -255,10 +250,13 @@ public final class GroupReports {
     }
 
     private static void describeIncidents(Report report, GroupDetails group) {
-        if (!replicaProblem(group).getCode().equals(group.getProblem().getCode())) {
+        if (group.hasReplicaProblem()
+                && !group.getReplicaProblem()
+                        .getCode()
+                        .equals(group.getProblem().getCode())) {
             report.line(
-                    replicaProblem(group).getText(),
-                    Problems.toneOf(replicaProblem(group).getSeverity()));
+                    group.getReplicaProblem().getText(),
+                    Problems.toneOf(group.getReplicaProblem().getSeverity()));
         }
         Loss.recordedIn(group).forEach(loss -> report.line(loss.line()));
         if (group.hasLifecycle()) {

@@ -158,16 +158,13 @@ public final class Groups {
     }
 
     private static GroupsReply page(Controllers controllers, GroupsRequest.Builder request) throws CallException {
-        GroupsReply page = controllers
+        return controllers
                 .askLeader(
                         false,
                         () -> ClientFrame.newBuilder()
                                 .setOperator(OperatorRequest.newBuilder().setGroups(request)))
                 .getOperator()
                 .getGroups();
-        GroupsReply.Builder assessed = page.toBuilder().clearGroups();
-        page.getGroupsList().forEach(group -> assessed.addGroups(OlderLeaders.assessed(group, request.getOptions())));
-        return assessed.build();
     }
 
     private static GroupsReply ask(Controllers controllers, GroupsRequest.Builder request) throws CallException {

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 /**
  * Names the RocketMQ release of one replica, as its agent has reported it to the leader.
  *
- * @param version empty: not reported, as by an unmodified broker, an older agent or a dead replica
+ * @param version empty: not reported, as by an unmodified broker or a dead replica
  * @param warning empty unless the agent was not tested with this release
  */
 public record ReplicaRelease(GroupName group, long brokerId, String address, String version, String warning) {

@@ -8,35 +8,13 @@ import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.LagSource;
 import io.mqcontroller.proto.controller.ReplicaDetails;
 import io.mqcontroller.proto.controller.SlaveLag;
-import java.util.Optional;
 
 /** Renders how far slaves are behind their master. */
 public final class SlaveLagText {
     private SlaveLagText() {}
 
-    /** As the controllers say; of older ones, what can be told from their details. */
-    static SlaveLag of(GroupDetails group, ReplicaDetails replica) {
-        if (replica.hasLag()) {
-            return replica.getLag();
-        } else if (replica.getLagKnown()) {
-            return SlaveLag.newBuilder()
-                    .setBytes(replica.getLagBytes())
-                    .setMs(replica.getLagMs())
-                    .setSource(replica.getConnectedToMaster() ? LagSource.CONNECTED : LagSource.NOT_CONNECTED)
-                    .build();
-        }
-        SlaveLag.Builder lag = SlaveLag.newBuilder().setSource(LagSource.HEARTBEATS);
-        Optional<ReplicaDetails> master = GroupReports.masterOf(group);
-        if (master.isPresent()
-                && replica.getMaxOffset() >= 0
-                && master.get().getMaxOffset() >= replica.getMaxOffset()) {
-            lag.setBytes(master.get().getMaxOffset() - replica.getMaxOffset());
-        }
-        return lag.build();
-    }
-
     static Cell cell(GroupDetails group, ReplicaDetails replica) {
-        SlaveLag lag = of(group, replica);
+        SlaveLag lag = replica.getLag();
         if (replica.getBrokerId() == group.getMaster()) {
             return Cell.of(Table.NOTHING);
         } else if (lag.getAheadBytes() > 0) {

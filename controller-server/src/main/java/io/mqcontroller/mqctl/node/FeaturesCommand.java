@@ -66,7 +66,7 @@ public final class FeaturesCommand extends SessionCommand {
         }
         Report report = report(cluster);
         if (!told) {
-            report.line("No controller reports its features; upgrade the controllers.", Tone.WARNING);
+            report.line("No controller has reported its features; see \"mqctl status\".", Tone.WARNING);
         }
         addReleases(report, releases(report, controllers, cluster));
         session().print(report);

@@ -1,6 +1,7 @@
 package io.mqcontroller.wire.client;
 
 import io.mqcontroller.proto.config.CertificateNames;
+import io.mqcontroller.proto.config.Release;
 import io.mqcontroller.proto.config.RoleUri;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ClientHello;
@@ -163,6 +164,11 @@ public final class ToolConnection implements AutoCloseable {
                 timeoutMs);
         if (answer.getStatus().getCode() != StatusCode.OK) {
             throw new IOException(answer.getStatus().getMessage());
+        }
+        Optional<String> tooOld =
+                Release.rejectionOf("the controller", answer.getHello().getSoftwareVersion());
+        if (tooOld.isPresent()) {
+            throw new IOException(tooOld.get());
         }
         if (login.user().isPresent() && !answer.getHello().getChallenge().isEmpty()) {
             prove(login.user().get(), answer.getHello(), timeoutMs);

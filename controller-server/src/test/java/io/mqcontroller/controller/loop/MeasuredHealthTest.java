@@ -138,7 +138,7 @@ class MeasuredHealthTest {
         ctl.expect(0, "group describe g", "no replica could take over", "brokerPermission of replica 2");
         ReplicaDetails slave = h.details("g").getReplicas(1);
         assertEquals(UnfitCode.UNFIT_READ_ONLY, slave.getUnfitCode());
-        assertEquals("the brokerPermission of replica 2 forbids writes", slave.getUnfit(), "released tools compare it");
+        assertEquals("the brokerPermission of replica 2 forbids writes", slave.getUnfit());
         one.kill();
         expectMaster(two);
         ctl.expect(0, "group describe g", "accepts no writes: the brokerPermission");

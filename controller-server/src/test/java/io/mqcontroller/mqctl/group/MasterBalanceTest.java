@@ -8,6 +8,7 @@ import io.mqcontroller.proto.controller.AssessmentOptions;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.wire.client.FakeReports;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -55,7 +56,7 @@ class MasterBalanceTest {
 
     private MasterBalance balance() {
         return new MasterBalance(groups.stream()
-                .map(group -> OlderLeaders.assessed(group, AssessmentOptions.getDefaultInstance()))
+                .map(group -> FakeReports.complete(group, AssessmentOptions.getDefaultInstance()))
                 .toList());
     }
 

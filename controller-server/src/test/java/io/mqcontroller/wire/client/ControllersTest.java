@@ -50,6 +50,22 @@ class ControllersTest {
     }
 
     @Test
+    void aControllerOfAReleaseBefore070IsAskedNothingAndNamedWithTheUpgradePath() throws CallException {
+        FakeController leader = start(request -> FakeController.status(StatusCode.OK, ""));
+        leader.run("0.6.0");
+        String message = assertThrows(
+                        CallException.class,
+                        () -> controllers(1_000, leader.endpoint()).askLeader(false, QUESTION))
+                .getMessage();
+        assertTrue(message.contains("the controller runs 0.6.0, but 0.7.0 or later is needed; first upgrade"), message);
+        assertEquals(List.of(), leader.asked());
+
+        leader.run("0.7.0");
+        controllers(20_000, leader.endpoint()).askLeader(false, QUESTION);
+        assertEquals(1, leader.asked().size());
+    }
+
+    @Test
     void theLeaderIsFoundByTheHintOfAnother() throws Exception {
         FakeController leader = start(request -> FakeController.status(StatusCode.OK, ""));
         FakeController follower = start(request -> FakeController.status(StatusCode.NOT_LEADER, "not me")

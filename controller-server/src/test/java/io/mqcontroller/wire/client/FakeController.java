@@ -20,6 +20,7 @@ import java.util.zip.CRC32C;
 public final class FakeController implements AutoCloseable {
     private final ServerSocket listener;
     private final Function<ClientFrame, ServerFrame.Builder> answers;
+    private volatile String version = "";
     private final List<ClientFrame.KindCase> asked = new CopyOnWriteArrayList<>();
 
     /** @param answers null: the connection is closed instead */
@@ -39,6 +40,11 @@ public final class FakeController implements AutoCloseable {
     public static ServerFrame.Builder status(StatusCode code, String message) {
         return ServerFrame.newBuilder()
                 .setStatus(Status.newBuilder().setCode(code).setMessage(message));
+    }
+
+    /** Sets the version that it names in its hello. */
+    public void run(String release) {
+        version = release;
     }
 
     public Endpoint endpoint() {
@@ -72,13 +78,16 @@ public final class FakeController implements AutoCloseable {
             in.readFully(payload);
             ClientFrame request = ClientFrame.parseFrom(payload);
             ServerFrame.Builder answer = status(StatusCode.OK, "");
-            if (!request.hasHello()) {
+            if (request.hasHello()) {
+                answer.getHelloBuilder().setSoftwareVersion(version);
+            } else {
                 asked.add(request.getKindCase());
                 answer = answers.apply(request);
             }
             if (answer == null) {
                 return;
             }
+            FakeReports.completeGroups(answer, request);
             write(out, answer.setRequestId(request.getRequestId()).build().toByteArray());
         }
     }

@@ -125,13 +125,6 @@ public final class RebuildCommand extends SessionCommand {
             throw rejection(
                     "it is down or has no agent; start it with bin/mqbroker, or stop it and run this command on its machine with --broker-config FILE");
         }
-        if (discard) {
-            TruncationResponse preview = ask(rules, true);
-            if (!preview.getDiscards() && !preview.getRebuilding()) {
-                throw rejection(
-                        "its agent or the leader is too old for --discard; stop the broker and use --broker-config");
-            }
-        }
         long askedNanos = System.nanoTime();
         TruncationResponse response = ask(rules, dryRun);
         restarted = response.getRebuilding();
@@ -158,8 +151,7 @@ public final class RebuildCommand extends SessionCommand {
                                 .setDiscard(discard)
                                 .setDryRun(preview));
         if (!response.getError().isEmpty()) {
-            throw rejection(response.getError()
-                    + ". If its agent is too old for a rebuild, stop the broker and use --broker-config");
+            throw rejection(response.getError());
         }
         return response;
     }

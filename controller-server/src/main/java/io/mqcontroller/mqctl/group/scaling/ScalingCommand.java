@@ -115,8 +115,8 @@ abstract class ScalingCommand extends SessionCommand {
             session()
                     .err()
                     .println(
-                            "warning: the group's phase is not recorded until all controllers are connected and support"
-                                    + " that, so the replicas of a retired group could return; see \"mqctl features\"");
+                            "warning: the group's phase is not recorded, so the replicas of a retired group could return;"
+                                    + " a leader of 0.7.0 records it only when all controllers are connected");
         }
     }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.LogState;
 import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.UnfitCode;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -43,6 +44,7 @@ class RebuildRulesTest {
                 group -> group.clearSyncStateSet()
                         .addSyncStateSet(1)
                         .getReplicasBuilder(2)
+                        .setUnfitCode(UnfitCode.UNFIT_LOG_FOREIGN)
                         .setUnfit("its commit log has another history than its master's: their epochs agree"),
                 group -> outsider(group).setLastEpoch(0),
                 group -> outsider(group).getLagBuilder().setAheadBytes(1),

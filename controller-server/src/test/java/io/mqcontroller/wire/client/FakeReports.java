@@ -1,29 +1,83 @@
-package io.mqcontroller.mqctl.group;
+package io.mqcontroller.wire.client;
 
 import io.mqcontroller.controller.decide.GroupAssessment;
+import io.mqcontroller.controller.state.GroupProblem.Reason;
 import io.mqcontroller.proto.controller.Assessment;
 import io.mqcontroller.proto.controller.AssessmentOptions;
+import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ElectionForecast;
 import io.mqcontroller.proto.controller.Eligibility;
 import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupsReply;
+import io.mqcontroller.proto.controller.LagSource;
 import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ServerFrame;
+import io.mqcontroller.proto.controller.SlaveLag;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
-/** Approximates the assessment of a group for leaders that send none. Such a leader still checks each real request. */
+/** Completes a test's report of a group with what a leader derives from it, so that a fixture need only state the replicas. */
 @NullMarked
-final class OlderLeaders {
-    private OlderLeaders() {}
+public final class FakeReports {
+    private FakeReports() {}
 
-    /** Returns the group with an assessment: the leader's, if there is one. */
-    static GroupDetails assessed(GroupDetails group, AssessmentOptions options) {
+    public static void completeGroups(ServerFrame.Builder reply, ClientFrame request) {
+        AssessmentOptions options = request.getOperator().getGroups().getOptions();
+        for (int i = 0; i < reply.getOperator().getGroups().getGroupsCount(); i++) {
+            GroupsReply.Builder page = reply.getOperatorBuilder().getGroupsBuilder();
+            page.setGroups(i, complete(page.getGroups(i), options));
+        }
+    }
+
+    /** Leaves each part alone that the test has set. */
+    public static GroupDetails complete(GroupDetails given, AssessmentOptions options) {
+        GroupDetails.Builder group = given.toBuilder();
+        if (!given.hasReplicaProblem()
+                && given.hasProblem()
+                && Reason.of(given.getProblem().getCode())
+                        .map(Reason::isOfReplicas)
+                        .orElse(true)) {
+            group.setReplicaProblem(given.getProblem());
+        }
+        group.getReplicasBuilderList().stream()
+                .filter(replica -> !replica.hasLag())
+                .forEach(replica -> replica.setLag(lagOf(given, replica.build())));
+        return assessed(group.build(), options);
+    }
+
+    private static SlaveLag.Builder lagOf(GroupDetails group, ReplicaDetails replica) {
+        if (replica.getLagKnown()) {
+            return SlaveLag.newBuilder()
+                    .setBytes(replica.getLagBytes())
+                    .setMs(replica.getLagMs())
+                    .setSource(replica.getConnectedToMaster() ? LagSource.CONNECTED : LagSource.NOT_CONNECTED);
+        }
+        SlaveLag.Builder lag = SlaveLag.newBuilder().setSource(LagSource.HEARTBEATS);
+        masterOf(group)
+                .filter(master -> replica.getMaxOffset() >= 0 && master.getMaxOffset() >= replica.getMaxOffset())
+                .ifPresent(master -> lag.setBytes(master.getMaxOffset() - replica.getMaxOffset()));
+        return lag;
+    }
+
+    private static Optional<ReplicaDetails> masterOf(GroupDetails group) {
+        return group.getReplicasList().stream()
+                .filter(replica -> replica.getBrokerId() == group.getMaster())
+                .findFirst();
+    }
+
+    private static boolean hasLiveMaster(GroupDetails group) {
+        return masterOf(group).filter(ReplicaDetails::getAlive).isPresent();
+    }
+
+    private static GroupDetails assessed(GroupDetails group, AssessmentOptions options) {
         if (group.hasAssessment()) {
             return group;
         }
-        String problem = GroupReports.replicaProblem(group).getCode();
+        String problem = group.getReplicaProblem().getCode();
         Assessment.Builder result = Assessment.newBuilder()
-                .setAcceptsWrites(GroupReports.hasLiveMaster(group) && !problem.equals("MASTER_NOT_CONFIRMED"));
+                .setAcceptsWrites(hasLiveMaster(group) && !problem.equals("MASTER_NOT_CONFIRMED"));
         if (!problem.isEmpty()) {
             result.addProblems(problem);
         } else if (!group.getReplicasList().stream().allMatch(ReplicaDetails::getAlive)) {
@@ -76,7 +130,7 @@ final class OlderLeaders {
             return "DRAINED: " + who + " is being drained; undrain it first";
         } else if (replica.getLacksBacklog() && !options.getMayLose()) {
             return lacksBacklog(replica);
-        } else if (GroupReports.masterOf(group).filter(ReplicaDetails::getAgent).isEmpty()) {
+        } else if (masterOf(group).filter(ReplicaDetails::getAgent).isEmpty()) {
             return options.getMayLose()
                     ? ""
                     : "NEEDS_AGENT: the master runs without the agent, so messages that only the master has would be lost";
@@ -95,12 +149,12 @@ final class OlderLeaders {
         ElectionForecast.Builder result = ElectionForecast.newBuilder();
         long id = replica.getBrokerId();
         boolean slave = id != group.getMaster();
-        boolean unclean = !GroupReports.hasLiveMaster(group) && isUnclean(replica);
+        boolean unclean = !hasLiveMaster(group) && isUnclean(replica);
         if (slave && replica.getDrained()) {
             return result.setObstacle("replica " + id + " is being drained; undrain it first");
         } else if (!replica.getNotElectable().isEmpty() && !(mayLose && unclean)) {
             return result.setObstacle("replica " + id + " cannot become master: " + replica.getNotElectable());
-        } else if (slave && replica.getLacksBacklog() && GroupReports.hasLiveMaster(group) && !mayLose) {
+        } else if (slave && replica.getLacksBacklog() && hasLiveMaster(group) && !mayLose) {
             return result.setObstacle(lacksBacklog(replica));
         }
         // With enableElectUncleanMaster, the leader reports a replica outside the set as electable.
@@ -120,6 +174,8 @@ final class OlderLeaders {
     }
 
     private static String lacksBacklog(ReplicaDetails replica) {
-        return "LACKS_BACKLOG: " + GroupReports.missingBeginning(replica) + "; --may-lose --yes allows the loss";
+        return "LACKS_BACKLOG: the commit log of replica " + replica.getBrokerId() + " begins at "
+                + replica.getMinOffset()
+                + ", after unconsumed messages that consumers would skip; --may-lose --yes allows the loss";
     }
 }

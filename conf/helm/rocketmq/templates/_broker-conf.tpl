@@ -38,11 +38,8 @@ such as Argo CD's, cannot tell the two apart if the values say "secured: true", 
 {{- if hasKey .values.configuration "replicationTls" }}
 {{- $mode = regexReplaceAll "^(false|disabled)$" (toString .values.configuration.replicationTls | lower) "off" }}
 {{- end }}
-{{- if regexMatch `^0\.[0-6]\.` (toString .root.Values.image.tag) }}
-{{- $mode = "off" }}
-{{- end }}
 {{- if and $installed (has (list ($before | default "off") $mode) (list (list "off" "enforcing") (list "enforcing" "off"))) }}
-{{- fail (printf "groups.%s: replicationTls would go from %s to %s, so a restarted broker could not replicate with the others; images up to 0.6.0 are always off; first upgrade with broker.configuration.replicationTls=permissive and a newer image" .group ($before | default "off") $mode) }}
+{{- fail (printf "groups.%s: replicationTls would go from %s to %s, so a restarted broker could not replicate with the others; first upgrade with broker.configuration.replicationTls=permissive" .group ($before | default "off") $mode) }}
 {{- end }}
 {{- $mode }}
 {{- end }}

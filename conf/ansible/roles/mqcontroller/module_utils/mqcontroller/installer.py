@@ -1,7 +1,6 @@
 """Compares a machine with its plan, and applies the plan. Each step reads the machine again, so that any step can be repeated."""
 import glob
 import os
-import re
 import shutil
 import tempfile
 import time
@@ -77,22 +76,11 @@ class Installer:
 
     def _check_replication_tls(self, broker: Service, wanted_conf: str) -> None:
         """Replicas restart one at a time, and one that enforces TLS cannot replicate with one that has none."""
-        modes = [tls_mode(read(conf)) for conf in (broker.conf, wanted_conf)]
-        if 'enforcing' not in modes or not Process(broker).running or broker.machine.allow_downtime:
-            return
-        installed = re.search(r'(\S+)/bin/mqbroker -c', read(broker.override))
-        releases = [installed and installed[1], self.plan['releases']['mqcontroller']]
-        before, after = (mode if release and self._encrypts(release, conf) else 'off'
-                         for mode, release, conf in zip(modes, releases, (broker.conf, wanted_conf)))
-        if {before, after} == {'off', 'enforcing'}:
+        before, after = (tls_mode(read(conf)) for conf in (broker.conf, wanted_conf))
+        if {before, after} == {'off', 'enforcing'} and Process(broker).running and not broker.machine.allow_downtime:
             raise Failure(f'{broker.unit} would go from {REPLICATION_TLS} {before} to {after}, and could not replicate with the other'
-                          ' brokers of its group. Releases up to 0.6.0 are always off. No service was restarted.',
-                          f'First run the playbook with "{REPLICATION_TLS}: permissive" in mqcontroller_broker_settings, and with'
-                          ' an mqcontroller_archive of 0.7.0 or later.')
-
-    def _encrypts(self, release: str, conf: str) -> bool:
-        """An agent prints only the keys that it knows."""
-        return REPLICATION_TLS in parse_settings(self._run('mqbroker', '-p', '-c', conf, release=release))
+                          ' brokers of its group. No service was restarted.',
+                          f'First run the playbook with "{REPLICATION_TLS}: permissive" in mqcontroller_broker_settings.')
 
     def start(self, kind: str) -> dict:
         results = [self._start(service) for service in self.machine.services_of(kind)]
@@ -145,9 +133,9 @@ class Installer:
         links = {f'/opt/{name}': release for name, release in self.plan['releases'].items()}
         return {link: target for link, target in links.items() if is_free(link) and os.path.realpath(link) != os.path.realpath(target)}
 
-    def _run(self, program, *arguments, release=None):
+    def _run(self, program, *arguments):
         releases = self.plan['releases']
-        return run(f'{release or releases["mqcontroller"]}/bin/{program}', *arguments,
+        return run(f'{releases["mqcontroller"]}/bin/{program}', *arguments,
                    JAVA_HOME=self.plan['java_home'], ROCKETMQ_HOME=releases.get('rocketmq', ''), MQCTL_CACHE='none')
 
     def _write(self, selected):
@@ -173,8 +161,6 @@ class Installer:
             os.makedirs(directory, mode, exist_ok=True)
             shutil.chown(directory, service.user, service.user)
         os.chmod(ETC, 0o755)
-        # The playbook of 0.5.0 would trust this record of its last start.
-        remove(f'{ETC}/{service.name}.started')
         restores = self._restores(service)
         if restores:
             attempt('systemctl', 'stop', service.unit)

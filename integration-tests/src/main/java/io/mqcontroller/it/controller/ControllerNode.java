@@ -170,6 +170,15 @@ public final class ControllerNode implements AutoCloseable {
         }
     }
 
+    /** The lines of its page of metrics. */
+    public List<String> metrics() throws IOException {
+        try (InputStream page = get("/metrics").getInputStream()) {
+            return new String(page.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
+        }
+    }
+
     private HttpURLConnection get(String path) throws IOException {
         HttpURLConnection connection =
                 (HttpURLConnection) URI.create((tls.isPresent() ? "https://" : "http://") + host.at(httpPort) + path)

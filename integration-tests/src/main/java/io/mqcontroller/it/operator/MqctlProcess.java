@@ -15,15 +15,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.NullMarked;
 
-/** Runs {@code bin/mqctl} of the product under test as a process. */
+/** Runs {@code bin/mqctl} of a product as a process. */
 @NullMarked
 final class MqctlProcess {
     private MqctlProcess() {}
 
-    static Result run(Host host, Path home, Map<String, String> environment, long timeoutS, String... arguments)
+    static Result run(
+            Product product, Host host, Path home, Map<String, String> environment, long timeoutS, String... arguments)
             throws IOException, InterruptedException, TimeoutException {
-        List<String> command =
-                new ArrayList<>(List.of(Product.underTest().mqctl().toString()));
+        List<String> command = new ArrayList<>(List.of(product.mqctl().toString()));
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(host.command(command)).directory(home.toFile());
         builder.environment().putAll(environment);

@@ -18,20 +18,22 @@ public final class OperatorCommand {
     private final String endpoints;
     private final boolean launcher;
     private final Host host;
+    private final Product product;
 
     /**
      * @param folder the home directory, and the base of relative paths in arguments
      * @param endpoints of the controllers to ask
      */
     public OperatorCommand(Path folder, String endpoints) {
-        this(folder, endpoints, !Product.underTest().folder().equals(Checkout.root()), Host.LOCAL);
+        this(folder, endpoints, !Product.underTest().folder().equals(Checkout.root()), Host.LOCAL, Product.underTest());
     }
 
-    private OperatorCommand(Path folder, String endpoints, boolean launcher, Host host) {
+    private OperatorCommand(Path folder, String endpoints, boolean launcher, Host host, Product product) {
         this.folder = folder.toAbsolutePath();
         this.endpoints = endpoints;
         this.launcher = launcher;
         this.host = host;
+        this.product = product;
     }
 
     /**
@@ -39,12 +41,17 @@ public final class OperatorCommand {
      * for {@code roll --exec}, default file names, the brokers of {@code upgrade check}, and relative paths inside files.
      */
     public OperatorCommand throughLauncher() {
-        return new OperatorCommand(folder, endpoints, true, host);
+        return new OperatorCommand(folder, endpoints, true, host, product);
     }
 
     /** Returns a copy that starts {@code bin/mqctl} on this host. */
     public OperatorCommand on(Host other) {
-        return new OperatorCommand(folder, endpoints, true, other);
+        return new OperatorCommand(folder, endpoints, true, other, product);
+    }
+
+    /** Returns a copy that starts {@code bin/mqctl} of this release. */
+    public OperatorCommand of(Product release) {
+        return new OperatorCommand(folder, endpoints, true, host, release);
     }
 
     /** What a command said, and how it ended. */
@@ -66,7 +73,7 @@ public final class OperatorCommand {
         String command = "mqctl " + String.join(" ", arguments);
         try {
             return launcher || !MqctlThread.isSupported()
-                    ? MqctlProcess.run(host, folder, environment, timeoutS, arguments)
+                    ? MqctlProcess.run(product, host, folder, environment, timeoutS, arguments)
                     : MqctlThread.run(folder, environment, timeoutS, arguments);
         } catch (TimeoutException e) {
             throw new IllegalStateException(command + " did not end within " + timeoutS + " s", e);

@@ -25,7 +25,10 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Upgrades a cluster of the previous release that has no security setting, under load. The hub is the operator's workstation. */
+/**
+ * Upgrades a cluster of the previous release that has no security setting, under load. After each step, {@code mqctl verify} of both
+ * releases finds the same state on all controllers. The hub is the operator's workstation.
+ */
 @NullMarked
 @Tag("network")
 @Tag("exclusive")
@@ -64,6 +67,7 @@ class ProtectedUpgradeIT {
                 for (ControllerNode node : withLast(cluster.controllers().nodes(), leader)) {
                     restart(cluster, node, Product.underTest(), workload);
                     assertSucceeds(operator.run(TIMEOUT, "node", "list"));
+                    Verification.assertSameStates(operator);
                 }
                 for (Broker broker : withLast(cluster.brokers(), cluster.master())) {
                     broker.process().terminate(60);
@@ -71,6 +75,7 @@ class ProtectedUpgradeIT {
                     broker.start();
                     cluster.awaitAllInSync();
                     workload.awaitMore(100);
+                    Verification.assertSameStates(operator);
                 }
                 workload.finishAndCheck();
                 assertEquals(List.of(), Send.failed(workload.sends()), cluster::describe);

@@ -229,8 +229,8 @@ public final class LogAlignment {
     }
 
     /**
-     * Throws if the master can't send what the slave lacks: a master without an agent, or with an agent that knows no
-     * such epoch, sends nothing that was written before its first epoch.
+     * Throws if the master can't send what the slave lacks: a master without an agent sends nothing that was
+     * written before its first epoch.
      */
     private void requireSource(long keep, MasterLog.Epochs theirs)
             throws IOException, InterruptedException, ImpossibleException {

@@ -162,7 +162,7 @@ final class QueueFollower {
                 known.cursor(),
                 comparedMark,
                 fresh,
-                Optional.of(new QueueProtocol.DeletionsRequest(deletions.cursor(), guard.lackingOnMaster()))));
+                new QueueProtocol.DeletionsRequest(deletions.cursor(), guard.lackingOnMaster())));
     }
 
     private void take(Pending response) {

@@ -8,7 +8,6 @@ import java.io.DataInput;
 import java.io.DataInputStream;
 import java.io.DataOutput;
 import java.io.DataOutputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,7 +17,7 @@ import java.util.Optional;
 
 /** Encodes the requests about queues and their responses. A later release may append fields; a reader ignores them. */
 final class QueueProtocol {
-    /** Precedes the fields about deletions, which older releases do not send. */
+    /** Precedes the fields about deletions. Agents of 0.7.0 look for it. */
     private static final int WITH_DELETIONS = 1;
 
     private QueueProtocol() {}
@@ -28,21 +27,16 @@ final class QueueProtocol {
      *
      * @param comparedMark the {@linkplain io.mqcontroller.agent.core.ledger.SlaveLedger#queueMark mark} of the last states that the slave's queues equalled
      * @param fresh whether the master must check its queues now, however many they are
-     * @param deletions empty from an older agent
      */
     record StatesRequest(
-            long brokerId,
-            QueueChanges.Cursor known,
-            long comparedMark,
-            boolean fresh,
-            Optional<DeletionsRequest> deletions) {
+            long brokerId, QueueChanges.Cursor known, long comparedMark, boolean fresh, DeletionsRequest deletions) {
         static StatesRequest read(DataInput in) throws IOException {
             return new StatesRequest(
                     in.readLong(),
                     new QueueChanges.Cursor(in.readLong(), in.readLong()),
                     in.readLong(),
                     in.readBoolean(),
-                    hasDeletions(in) ? Optional.of(DeletionsRequest.read(in)) : Optional.empty());
+                    DeletionsRequest.read(in));
         }
 
         void write(DataOutput out) throws IOException {
@@ -51,10 +45,7 @@ final class QueueProtocol {
             out.writeLong(known.number());
             out.writeLong(comparedMark);
             out.writeBoolean(fresh);
-            if (deletions.isPresent()) {
-                out.writeByte(WITH_DELETIONS);
-                deletions.get().write(out);
-            }
+            deletions.write(out);
         }
     }
 
@@ -65,10 +56,12 @@ final class QueueProtocol {
      */
     record DeletionsRequest(long cursor, Map<QueueId, Long> lacking) {
         static DeletionsRequest read(DataInput in) throws IOException {
+            in.readByte();
             return new DeletionsRequest(in.readLong(), readPositions(in));
         }
 
         void write(DataOutput out) throws IOException {
+            out.writeByte(WITH_DELETIONS);
             out.writeLong(cursor);
             writePositions(out, lacking);
         }
@@ -79,7 +72,7 @@ final class QueueProtocol {
      *
      * @param asOf the states cover all messages before this position
      * @param until the states name no message behind this position, which the master has confirmed
-     * @param deletions empty if the master records none
+     * @param deletions empty for an unmodified master, whose states {@link AdminQueues} reads; never empty in a message
      */
     record States(
             long logBegin,
@@ -99,13 +92,7 @@ final class QueueProtocol {
             long mark = in.readLong();
             QueueChanges.Cursor cursor = new QueueChanges.Cursor(in.readLong(), in.readLong());
             QueueChanges.Page page = new QueueChanges.Page(cursor, in.readBoolean(), readStates(in));
-            return new States(
-                    logBegin,
-                    asOf,
-                    until,
-                    mark,
-                    page,
-                    hasDeletions(in) ? Optional.of(readDeletions(in)) : Optional.empty());
+            return new States(logBegin, asOf, until, mark, page, Optional.of(readDeletions(in)));
         }
 
         void write(DataOutput out) throws IOException {
@@ -117,10 +104,7 @@ final class QueueProtocol {
             out.writeLong(page.cursor().number());
             out.writeBoolean(page.complete());
             writeStates(out, page.states());
-            if (deletions.isPresent()) {
-                out.writeByte(WITH_DELETIONS);
-                writeDeletions(out, deletions.get());
-            }
+            writeDeletions(out, deletions.orElseThrow());
         }
     }
 
@@ -156,15 +140,8 @@ final class QueueProtocol {
         }
     }
 
-    private static boolean hasDeletions(DataInput in) throws IOException {
-        try {
-            return in.readByte() == WITH_DELETIONS;
-        } catch (EOFException olderRelease) {
-            return false;
-        }
-    }
-
     private static Deletions.Page readDeletions(DataInput in) throws IOException {
+        in.readByte();
         Deletions.Page page = new Deletions.Page(in.readLong(), in.readBoolean(), in.readLong(), new ArrayList<>());
         for (int left = in.readInt(); left > 0; left--) {
             page.records().add(Deletion.read(in));
@@ -173,6 +150,7 @@ final class QueueProtocol {
     }
 
     private static void writeDeletions(DataOutput out, Deletions.Page page) throws IOException {
+        out.writeByte(WITH_DELETIONS);
         out.writeLong(page.cursor());
         out.writeBoolean(page.last());
         out.writeLong(page.completeFrom());

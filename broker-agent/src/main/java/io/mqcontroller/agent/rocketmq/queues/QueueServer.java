@@ -80,9 +80,9 @@ final class QueueServer {
         QueueChanges.Page page = changes.since(request.known(), MAX_STATES);
         boolean sameHistory = page.cursor().history() == request.known().history();
         // After the states, so that a deleted queue comes with its record.
-        Optional<Deletions.Page> deletions = request.deletions()
-                .map(known -> queues.deletions().since(sameHistory ? known.cursor() : 0, MAX_STATES));
-        return new QueueProtocol.States(store.getMinPhyOffset(), asOf, until, mark, page, deletions);
+        Deletions.Page deletions =
+                queues.deletions().since(sameHistory ? request.deletions().cursor() : 0, MAX_STATES);
+        return new QueueProtocol.States(store.getMinPhyOffset(), asOf, until, mark, page, Optional.of(deletions));
     }
 
     private void readChanges() throws IOException {

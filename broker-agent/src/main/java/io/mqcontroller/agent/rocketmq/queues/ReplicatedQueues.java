@@ -307,11 +307,7 @@ public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatc
             QueueProtocol.StatesRequest request = QueueProtocol.StatesRequest.read(body);
             // First, and also before the promotion has finished: the slave's log may catch up sooner than it gets a
             // response.
-            lacking.onReport(
-                    request.brokerId(),
-                    request.deletions()
-                            .map(QueueProtocol.DeletionsRequest::lacking)
-                            .orElse(Map.of()));
+            lacking.onReport(request.brokerId(), request.deletions().lacking());
             slaves.tell(ledger -> ledger.onQueuesCompared(request.brokerId(), request.comparedMark()));
             maintenance.openAll();
             response = requireMaster(serving).states(request)::write;

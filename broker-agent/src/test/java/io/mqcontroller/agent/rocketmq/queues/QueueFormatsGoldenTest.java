@@ -34,7 +34,7 @@ class QueueFormatsGoldenTest {
     void messagesKeepTheirEncoding() throws IOException {
         QueueChanges.Cursor cursor = new QueueChanges.Cursor(21, 22);
         QueueProtocol.StatesRequest request = new QueueProtocol.StatesRequest(
-                1, cursor, 2, true, Optional.of(new QueueProtocol.DeletionsRequest(3, Map.of(QUEUE, 4L))));
+                1, cursor, 2, true, new QueueProtocol.DeletionsRequest(3, Map.of(QUEUE, 4L)));
         Deletions.Page deletions = new Deletions.Page(5, false, 6, List.of(new Deletion(QUEUE.subject(), 7)));
         QueueProtocol.States states = new QueueProtocol.States(
                 1, 2, 3, 4, new QueueChanges.Page(cursor, true, STATES), Optional.of(deletions));

@@ -26,28 +26,8 @@ class QueueProtocolTest {
     @Test
     void statesKeepTheirBytes() throws IOException {
         QueueChanges.Cursor cursor = new QueueChanges.Cursor(5, 6);
-        QueueProtocol.StatesRequest request = new QueueProtocol.StatesRequest(2, cursor, 4, true, Optional.empty());
-        assertBytes(longs(2, 5, 6, 4) + "01", request, request::write, QueueProtocol.StatesRequest::read);
-
-        QueueProtocol.States response = new QueueProtocol.States(
-                1,
-                2,
-                3,
-                4,
-                new QueueChanges.Page(cursor, true, Map.of(QUEUE, new QueueState(true, 7, 8, 9, 10))),
-                Optional.empty());
-        assertBytes(
-                longs(1, 2, 3, 4, 5, 6) + "01" + "00000001" + QUEUE_BYTES + "01" + longs(7, 8, 9, 10),
-                response,
-                response::write,
-                QueueProtocol.States::read);
-    }
-
-    @Test
-    void deletionsAreAppendedToTheBytesOfOlderReleases() throws IOException {
-        QueueChanges.Cursor cursor = new QueueChanges.Cursor(5, 6);
         QueueProtocol.StatesRequest request = new QueueProtocol.StatesRequest(
-                2, cursor, 4, true, Optional.of(new QueueProtocol.DeletionsRequest(7, Map.of(QUEUE, 8L))));
+                2, cursor, 4, true, new QueueProtocol.DeletionsRequest(7, Map.of(QUEUE, 8L)));
         assertBytes(
                 longs(2, 5, 6, 4) + "01" + "01" + longs(7) + "00000001" + QUEUE_BYTES + longs(8),
                 request,
@@ -56,9 +36,9 @@ class QueueProtocolTest {
 
         Deletions.Page deletions = new Deletions.Page(7, true, 8, List.of(new Deletion(QUEUE.subject(), 9)));
         QueueProtocol.States response = new QueueProtocol.States(
-                1, 2, 3, 4, new QueueChanges.Page(cursor, true, Map.of()), Optional.of(deletions));
+                1, 2, 3, 4, new QueueChanges.Page(cursor, true, Map.of(QUEUE, new QueueState(true, 7, 8, 9, 10))), Optional.of(deletions));
         assertBytes(
-                longs(1, 2, 3, 4, 5, 6) + "01" + "00000000" + "01" + longs(7) + "01" + longs(8) + "00000001"
+                longs(1, 2, 3, 4, 5, 6) + "01" + "00000001" + QUEUE_BYTES + "01" + longs(7, 8, 9, 10) + "01" + longs(7) + "01" + longs(8) + "00000001"
                         + QUEUE_BYTES + longs(9),
                 response,
                 response::write,

@@ -159,7 +159,7 @@ public final class Main implements Callable<Integer> {
     }
 
     private void load(Target target, BrokerCalls calls, Measurements measurements) throws Exception {
-        Load load = new Load(target, calls, measurements, seconds);
+        ControllerLoad load = new ControllerLoad(target, calls, measurements, seconds);
         load.warmUp(warmUpSeconds);
         for (int round = 0; round < rounds; round++) {
             load.measure();

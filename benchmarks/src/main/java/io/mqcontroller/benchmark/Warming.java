@@ -24,13 +24,13 @@ final class Warming {
             throws Exception {
         try (Target others = Target.start(kind, configuration);
                 BrokerCalls calls = new BrokerCalls(others.leader())) {
-            Load load = new Load(others, calls, measurements, CALLERS_WARM_UP_S);
+            ControllerLoad load = new ControllerLoad(others, calls, measurements, CALLERS_WARM_UP_S);
             load.registerOwned();
             load.change(CALLERS);
         }
         try (Target target = Target.start(kind, configuration);
                 BrokerCalls calls = new BrokerCalls(target.leader())) {
-            Load load = new Load(target, calls, measurements, WINDOW_S);
+            ControllerLoad load = new ControllerLoad(target, calls, measurements, WINDOW_S);
             load.registerOwned();
             for (int window : IntStream.rangeClosed(1, WINDOWS).toArray()) {
                 Callers.Result changes = load.change(CALLERS);

@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The load on one target, phase after phase, each into the measurements. */
-final class Load {
+final class ControllerLoad {
     private static final int CALLERS = 64;
     private static final int REGISTERING_CALLERS = 64;
     private static final int REGISTRATIONS_A_ROUND = 10_000;
@@ -18,7 +18,7 @@ final class Load {
     /** Each caller changes a group of its own; what it knows of that. */
     private final GroupState[] owned = new GroupState[CALLERS];
 
-    Load(Target target, BrokerCalls calls, Measurements measurements, double seconds) {
+    ControllerLoad(Target target, BrokerCalls calls, Measurements measurements, double seconds) {
         this.target = target;
         this.calls = calls;
         this.measurements = measurements;

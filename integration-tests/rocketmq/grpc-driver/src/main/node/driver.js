@@ -21,7 +21,7 @@ async function send(producer) {
 async function receive(consumer) {
   try {
     for (const message of await consumer.receive(BATCH, INVISIBLE_MS)) {
-      report(message, 'simple');
+      report(message, 'SIMPLE');
       await consumer.ack(message);
     }
   } catch (error) {
@@ -30,7 +30,8 @@ async function receive(consumer) {
 }
 
 function report(message, consumer) {
-  console.log(`RECV ${Date.now()} ${message.body} ${consumer}`);
+  const nowMs = Date.now();
+  console.log(`DELIVERY ${nowMs} ${nowMs} ${consumer} 1 ${message.body} unordered -1`);
 }
 
 async function repeat(step) {
@@ -51,7 +52,7 @@ async function main() {
     consumerGroup: `${topic}-push`,
     messageListener: {
       consume(message) {
-        report(message, 'push');
+        report(message, 'PUSH');
         return ConsumeResult.SUCCESS;
       },
     },

@@ -3,8 +3,8 @@ package io.mqcontroller.benchmark;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.fault.Failover;
 import io.mqcontroller.it.fault.Fault;
-import io.mqcontroller.it.grpc.GrpcApplication;
 import io.mqcontroller.it.grpc.GrpcCluster;
+import io.mqcontroller.it.load.Load;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
@@ -53,15 +53,15 @@ public final class GrpcFailovers extends FailoverCommand {
     }
 
     private static void failOver(GrpcCluster grpc, Fault fault, StringBuilder table) {
-        List<GrpcApplication> applications = grpc.startApplications();
+        List<Load> applications = grpc.startApplications();
         Failover failover = new Failover(grpc.cluster(), fault);
         failover.strike(() -> {});
         failover.awaitElection(60);
         grpc.awaitMoreSends(30);
-        for (GrpcApplication application : applications) {
+        for (Load application : applications) {
             table.append("| " + fault.label() + " | " + application + " | "
-                    + application.longestPauseMsSince(failover.struckAtMs()) + " | "
-                    + application.failedSince(failover.struckAtMs()).size() + " |\n");
+                    + application.history().longestSilenceMs(failover.struckAtMs()) + " | "
+                    + application.history().failedSince(failover.struckAtMs()).size() + " |\n");
         }
         grpc.stopApplications();
         failover.heal(120);

@@ -1,17 +1,18 @@
 package io.mqcontroller.benchmark.compare;
 
 import io.mqcontroller.it.broker.Broker;
-import io.mqcontroller.it.client.ClientCrowd;
 import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.fault.CableFault;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.fault.MasterFault;
 import io.mqcontroller.it.fault.Network;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
 import io.mqcontroller.it.process.Host;
 import io.mqcontroller.it.process.ManagedProcess;
 import io.mqcontroller.it.recovery.CpuUsage;
 import io.mqcontroller.it.recovery.Disruption;
-import io.mqcontroller.it.recovery.SteadyLoad;
+import io.mqcontroller.it.recovery.RecoveryMeter;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,8 +35,8 @@ final class EventRounds {
 
     private final Column column;
     private final ReplicaGroup group;
-    private final SteadyLoad load;
-    private final @Nullable ClientCrowd crowd;
+    private final RecoveryMeter load;
+    private final @Nullable Load crowd;
     private final @Nullable Network network;
     private final DisruptionTable table;
     private final RoundOptions options;
@@ -49,8 +50,8 @@ final class EventRounds {
     EventRounds(
             Column column,
             ReplicaGroup group,
-            SteadyLoad load,
-            @Nullable ClientCrowd crowd,
+            RecoveryMeter load,
+            @Nullable Load crowd,
             @Nullable Network network,
             RoundOptions options,
             DisruptionTable table) {
@@ -69,7 +70,7 @@ final class EventRounds {
      */
     static long refreshDelayMs(int round, int rounds) {
         int slot = rounds / 2 + (round % 2 == 0 ? round / 2 : -(round + 1) / 2);
-        return SteadyLoad.REFRESH_INTERVAL_MS * (2L * slot + 1) / (2L * rounds);
+        return Client.DEFAULT_ROUTE_REFRESH_MS * (2L * slot + 1) / (2L * rounds);
     }
 
     /** @param endNanos no event begins later */
@@ -134,7 +135,7 @@ final class EventRounds {
         for (Broker broker : group.brokers()) {
             if (promoted.add(broker.process())) {
                 group.switchOver(group.awaitHealthy(), broker);
-                load.routeTo(group.awaitHealthy(), SteadyLoad.REFRESH_INTERVAL_MS);
+                load.routeTo(group.awaitHealthy(), Client.DEFAULT_ROUTE_REFRESH_MS);
                 load.ensureSteady();
             }
         }
@@ -188,7 +189,7 @@ final class EventRounds {
         if (crowd == null) {
             return recovered;
         }
-        crowd.refreshRoutes();
+        crowd.instruct("refresh", "READY"::equals);
         return recovered && load.awaitRecovery(struckMs, limit);
     }
 

@@ -3,17 +3,16 @@ package io.mqcontroller.benchmark.compare;
 import io.mqcontroller.aged.AgedStore;
 import io.mqcontroller.it.application.ReferenceCluster;
 import io.mqcontroller.it.broker.Broker;
-import io.mqcontroller.it.check.NothingAcknowledgedIsLost;
-import io.mqcontroller.it.client.ClientCrowd;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.ControllerKind;
 import io.mqcontroller.it.fault.Network;
 import io.mqcontroller.it.history.Send;
+import io.mqcontroller.it.load.Load;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Placement;
 import io.mqcontroller.it.process.ProcessLogs;
 import io.mqcontroller.it.process.Product;
-import io.mqcontroller.it.recovery.SteadyLoad;
+import io.mqcontroller.it.recovery.RecoveryMeter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -106,7 +105,7 @@ public final class FailoverComparison implements Callable<Integer> {
     private Map<String, String> clientSettings = Map.of();
 
     @Option(names = "--callers", description = "The most synchronous sends in flight: ${DEFAULT-VALUE}.")
-    private int callers = SteadyLoad.CALLERS;
+    private int callers = RecoveryMeter.CALLERS;
 
     @CommandLine.Mixin
     private RoundOptions rounds = new RoundOptions();
@@ -246,14 +245,13 @@ public final class FailoverComparison implements Callable<Integer> {
             throws IOException, InterruptedException {
         long endNanos = System.nanoTime() + (long) (minutes * 60e9);
         ReplicaGroup group = runningGroup(column, network);
-        SteadyLoad.Clients application =
-                new SteadyLoad.Clients(column.client(), column.rate(), callers, clientSettings);
+        RecoveryMeter.Clients application =
+                new RecoveryMeter.Clients(column.client(), column.rate(), callers, clientSettings);
         group.onLoad(column.toString());
         boolean complete;
-        try (SteadyLoad load = new SteadyLoad(group.driver(), column.toString(), group.brokers(), application)) {
+        try (RecoveryMeter load = new RecoveryMeter(group.driver(), column.toString(), group.brokers(), application)) {
             int clients = Objects.requireNonNullElse(crowdSize, column.size().clients);
-            try (ClientCrowd crowd =
-                    clients <= 0 ? null : ClientCrowd.start(group.driver(), group.brokers(), clients)) {
+            try (Load crowd = clients <= 0 ? null : Load.startCrowd(group.driver(), group.brokers(), clients)) {
                 new EventRounds(column, group, load, crowd, network, rounds, table)
                         .run(EnumSet.copyOf(events), endNanos);
             }
@@ -291,9 +289,9 @@ public final class FailoverComparison implements Callable<Integer> {
         return group;
     }
 
-    private boolean verify(Column column, SteadyLoad load, DisruptionTable table) {
+    private boolean verify(Column column, RecoveryMeter load, DisruptionTable table) {
         List<Send> lost = load.finishAndFindLost();
-        lost.forEach(send -> System.out.println(NothingAcknowledgedIsLost.LOST + send));
+        lost.forEach(send -> System.out.println("acknowledged and gone: " + send));
         int acknowledged = load.acknowledged().size();
         table.remark(
                 column,

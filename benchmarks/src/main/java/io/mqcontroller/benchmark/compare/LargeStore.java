@@ -4,13 +4,15 @@ import io.mqcontroller.aged.AgedStore;
 import io.mqcontroller.aged.Trait;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
-import io.mqcontroller.it.check.NothingAcknowledgedIsLost;
-import io.mqcontroller.it.client.ClientProcess;
+import io.mqcontroller.it.check.Rule;
+import io.mqcontroller.it.check.Violation;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.fault.Failover;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.history.Send;
-import io.mqcontroller.it.history.Stored;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
+import io.mqcontroller.it.load.TestTopic;
 import io.mqcontroller.it.operator.OperatorCommand;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -92,8 +94,9 @@ public final class LargeStore implements Callable<Integer> {
                 "the servers are ready",
                 60,
                 () -> cluster.controllers().isReady() && cluster.nameServer().isReady());
-        try (ClientProcess client = ClientProcess.direct(
-                cluster.folder(), AgedStore.topic(1), SENDS_PER_SECOND, 3_000, 0, addresses(cluster))) {
+        try (Load client = Load.start(
+                TestTopic.of(cluster, AgedStore.topic(1)),
+                Client.direct(SENDS_PER_SECOND, 3_000).to(addresses(cluster)))) {
             long beganMs = System.currentTimeMillis();
             cluster.brokers().forEach(Broker::start);
             cluster.awaitGroup(
@@ -118,11 +121,8 @@ public final class LargeStore implements Callable<Integer> {
 
     /** Returns whether all acknowledged messages have survived. */
     private boolean changeRoles(TestCluster cluster) throws IOException {
-        String nameServer = cluster.nameServer().address();
-        ClientProcess.createTopic(cluster.folder(), nameServer, TOPIC, 4, addresses(cluster));
-        try (ClientProcess producer =
-                ClientProcess.ordinaryProducer(cluster.folder(), nameServer, TOPIC, "m", SENDS_PER_SECOND, 30_000)) {
-            awaitMoreSends(cluster, producer);
+        try (Load producer = Load.start(TestTopic.create(cluster, TOPIC), Client.producer(SENDS_PER_SECOND))) {
+            awaitMoreSends(producer);
             PageCache.evict(cluster.master());
             Broker added = cluster.add(Map.of());
             added.use(BrokerKind.WITH_AGENT);
@@ -148,22 +148,20 @@ public final class LargeStore implements Callable<Integer> {
                     "empty replica: from its start until it is master",
                     System.currentTimeMillis() - beganMs,
                     megabytesRead(added));
-            awaitMoreSends(cluster, producer);
-            row("switchover: longest pause of sends", Send.longestSilenceMs(producer.sends(), inSyncMs), "");
+            awaitMoreSends(producer);
+            row("switchover: longest pause of sends", producer.history().longestSilenceMs(inSyncMs), "");
 
             Failover failover = new Failover(cluster, Fault.KILLED);
             failover.strike(() -> {});
             failover.awaitElection(60);
-            awaitMoreSends(cluster, producer);
-            row("kill: longest pause of sends", Send.longestSilenceMs(producer.sends(), failover.struckAtMs()), "");
+            awaitMoreSends(producer);
+            row("kill: longest pause of sends", producer.history().longestSilenceMs(failover.struckAtMs()), "");
             PageCache.evict(added);
             failover.heal(WITHIN_S);
             row("killed replica: from its start until it is in sync", failover.backInSetMs(), megabytesRead(added));
 
-            producer.finish();
+            List<Violation> lost = producer.finish().violations(Rule.STORAGE);
             List<Send> sends = producer.sends();
-            List<String> lost = NothingAcknowledgedIsLost.violations(
-                    sends, Stored.parse(ClientProcess.read(cluster.folder(), nameServer, TOPIC)));
             table.append("\n%d sends, %d failed, %d acknowledged and lost\n"
                     .formatted(sends.size(), Send.failed(sends).size(), lost.size()));
             return lost.isEmpty();
@@ -174,15 +172,13 @@ public final class LargeStore implements Callable<Integer> {
         return cluster.brokers().stream().map(Broker::address).toList();
     }
 
-    private static void awaitMoreSends(TestCluster cluster, ClientProcess producer) {
+    private static void awaitMoreSends(Load producer) {
         long sinceMs = System.currentTimeMillis();
-        cluster.await(
+        producer.await(
                 "sends flow",
                 120,
-                () -> producer.sends().stream()
-                                .filter(send -> send.isAcknowledged() && send.startMs() > sinceMs)
-                                .count()
-                        > 5L * SENDS_PER_SECOND);
+                () -> producer.history().acknowledgedSince(sinceMs).size(),
+                count -> count > 5 * SENDS_PER_SECOND);
     }
 
     /** Since its start. */

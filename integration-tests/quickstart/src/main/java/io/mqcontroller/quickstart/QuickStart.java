@@ -1,16 +1,18 @@
 package io.mqcontroller.quickstart;
 
-import io.mqcontroller.it.broker.Broker;
-import io.mqcontroller.it.check.NothingAcknowledgedIsLost;
-import io.mqcontroller.it.client.ClientProcess;
+import io.mqcontroller.it.check.Checker;
+import io.mqcontroller.it.check.Rule;
+import io.mqcontroller.it.check.Violation;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.ControllerKind;
 import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fault.Failover;
 import io.mqcontroller.it.fault.Fault;
-import io.mqcontroller.it.history.Send;
-import io.mqcontroller.it.history.Stored;
+import io.mqcontroller.it.history.ConsumerKind;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
+import io.mqcontroller.it.load.TestTopic;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Product;
 import java.util.List;
@@ -25,10 +27,8 @@ import java.util.List;
 public final class QuickStart {
     private static final String TOPIC = "quickstart";
     private static final String EXAMPLES_TOPIC = "orders";
-    private static final int QUEUES = 4;
+
     private static final int RATE_PER_S = 100;
-    /** RocketMQ's default for {@code pollNameServerInterval}. */
-    private static final int ROUTE_REFRESH_MS = 30_000;
 
     private final Timeline timeline = new Timeline();
     private final boolean keep;
@@ -53,7 +53,7 @@ public final class QuickStart {
             showGroup(cluster, cluster.awaitAllInSync());
             boolean allWell = failOverUnderLoad(cluster);
             if (keep) {
-                createTopic(cluster, EXAMPLES_TOPIC);
+                TestTopic.create(cluster, EXAMPLES_TOPIC);
                 showWhereToLook(cluster);
                 showExamples(cluster);
                 // Ended by Ctrl-C: then processes and files go too.
@@ -72,37 +72,29 @@ public final class QuickStart {
                 : builder.brokerKey("allAckInSyncStateSet", "true").brokerKey("haMaxTimeSlaveNotCatchup", "4000");
     }
 
-    private static void createTopic(TestCluster cluster, String topic) {
-        List<String> brokers = cluster.brokers().stream().map(Broker::address).toList();
-        ClientProcess.createTopic(cluster.folder(), cluster.nameServer().address(), topic, QUEUES, brokers);
-    }
-
     private boolean failOverUnderLoad(TestCluster cluster) {
-        String nameServer = cluster.nameServer().address();
-        createTopic(cluster, TOPIC);
-        try (ClientProcess producer = ClientProcess.ordinaryProducer(
-                        cluster.folder(), nameServer, TOPIC, "m", RATE_PER_S, ROUTE_REFRESH_MS);
-                ClientProcess consumer =
-                        ClientProcess.ordinaryConsumer(cluster.folder(), nameServer, TOPIC, "readers")) {
+        TestTopic topic = TestTopic.create(cluster, TOPIC);
+        try (Load producer = Load.start(topic, Client.producer(RATE_PER_S));
+                Load consumer = Load.start(
+                        topic, Client.consumer("readers", ConsumerKind.PUSH, Client.DEFAULT_ROUTE_REFRESH_MS))) {
             cluster.await(
                     "messages flow",
                     60,
-                    () -> acknowledged(producer) > 3 * RATE_PER_S
-                            && !consumer.receivedAtMs().isEmpty());
+                    () -> producer.acknowledged() > 3 * RATE_PER_S
+                            && !consumer.history().receivedAtMs().isEmpty());
             timeline.say(
                     "a producer with RocketMQ's default settings sends up to %d messages a second; %d acknowledged so far",
-                    RATE_PER_S, acknowledged(producer));
+                    RATE_PER_S, producer.acknowledged());
             failOver(cluster, producer, consumer, Fault.KILLED, "kill -9 of the master");
             if (agents) {
                 // Without an agent it would take the heartbeat's ten seconds, unknown to the old master.
                 failOver(cluster, producer, consumer, Fault.FROZEN, "SIGSTOP of the master");
             }
-            return nothingIsLost(cluster, producer);
+            return nothingIsLost(producer);
         }
     }
 
-    private void failOver(
-            TestCluster cluster, ClientProcess producer, ClientProcess consumer, Fault fault, String what) {
+    private void failOver(TestCluster cluster, Load producer, Load consumer, Fault fault, String what) {
         Failover failover = new Failover(cluster, fault);
         timeline.say(
                 "%s: broker %d, %s, pid %d",
@@ -126,18 +118,19 @@ public final class QuickStart {
                     "        a hung process keeps its connections, so the clients wait for their next route refresh, up to 30 s;");
             timeline.line("        under a supervisor, killFrozenBroker of conf/broker-safe.conf avoids this wait");
         }
-        failover.awaitWritable(() -> sends(producer), 90);
+        failover.awaitWritable(producer::sends, 90);
         timeline.after(failover.writableMs(), "the first message sent after the fault is acknowledged");
 
-        String first = sends(producer).stream()
-                .filter(send -> send.isAcknowledged() && send.startMs() > failover.struckAtMs())
-                .findFirst()
-                .orElseThrow()
+        String first = producer.history()
+                .acknowledgedSince(failover.struckAtMs())
+                .getFirst()
                 .key();
         cluster.await(
-                "the consumer continues", 90, () -> consumer.receivedAtMs().containsKey(first));
+                "the consumer continues",
+                90,
+                () -> consumer.history().receivedAtMs().containsKey(first));
         timeline.after(
-                consumer.receivedAtMs().get(first) - failover.struckAtMs(),
+                consumer.history().receivedAtMs().get(first) - failover.struckAtMs(),
                 "a push consumer with default timers has received it");
         if (fault == Fault.KILLED) {
             failover.oldMaster().process().awaitExit(60);
@@ -149,17 +142,12 @@ public final class QuickStart {
         showGroup(cluster, healed);
     }
 
-    private boolean nothingIsLost(TestCluster cluster, ClientProcess producer) {
-        producer.finish();
-        List<Send> sends = sends(producer);
-        List<Stored> stored = Stored.parse(
-                ClientProcess.read(cluster.folder(), cluster.nameServer().address(), TOPIC));
-        List<String> violations = NothingAcknowledgedIsLost.violations(sends, stored);
-        long acknowledged = sends.stream().filter(Send::isAcknowledged).count();
-        long lost = violations.stream()
-                .filter(violation -> violation.startsWith(NothingAcknowledgedIsLost.LOST))
-                .count();
-        long failed = sends.size() - acknowledged;
+    private boolean nothingIsLost(Load producer) {
+        Checker checker = producer.finish();
+        List<Violation> violations = checker.violations(Rule.STORAGE);
+        long acknowledged = producer.acknowledged();
+        long lost = checker.lost().size();
+        long failed = producer.sends().size() - acknowledged;
         timeline.say(
                 "%d messages acknowledged, %d failed during the failover, all read back: %d of %d lost",
                 acknowledged, failed, lost, acknowledged);
@@ -220,13 +208,5 @@ public final class QuickStart {
             timeline.line(
                     "  NAMESRV_ADDR=%s %s/examples/run %s", cluster.nameServer().address(), Checkout.root(), example);
         }
-    }
-
-    private static List<Send> sends(ClientProcess producer) {
-        return Send.parse(producer.lines());
-    }
-
-    private static long acknowledged(ClientProcess producer) {
-        return sends(producer).stream().filter(Send::isAcknowledged).count();
     }
 }

@@ -1,9 +1,9 @@
 package io.mqcontroller.it.application;
 
 import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.check.EventWindow;
 import io.mqcontroller.it.check.Headroom;
 import io.mqcontroller.it.cluster.TestCluster;
-import io.mqcontroller.it.delivery.EventWindow;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.remoting.RemotingClient;
 import java.nio.file.Files;

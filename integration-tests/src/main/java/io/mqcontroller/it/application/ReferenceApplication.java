@@ -1,19 +1,16 @@
 package io.mqcontroller.it.application;
 
-import io.mqcontroller.it.client.ParsedOutput;
 import io.mqcontroller.it.cluster.TestCluster;
-import io.mqcontroller.it.delivery.ConsumerKind;
-import io.mqcontroller.it.delivery.Delivery;
-import io.mqcontroller.it.delivery.DeliveryChecker;
-import io.mqcontroller.it.delivery.MessageKind;
-import io.mqcontroller.it.delivery.Receipt;
+import io.mqcontroller.it.history.ConsumerKind;
+import io.mqcontroller.it.history.Delivery;
+import io.mqcontroller.it.history.MessageKind;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.history.Stored;
+import io.mqcontroller.it.load.Load;
 import io.mqcontroller.it.process.ApacheCommand;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Host;
 import io.mqcontroller.it.process.ManagedProcess;
-import io.mqcontroller.it.process.Patience;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,11 +23,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionTimeoutException;
 
-/** Controls the process of the reference application, and collects its history. */
-public final class ReferenceApplication implements AutoCloseable {
+/** The load that sends every {@link MessageKind} to every kind of consumer, with the instructions and waits that only it has. */
+public final class ReferenceApplication extends Load {
     /** The JVM options for half of the usual rates. At the full ones, a secured cluster can saturate two cores without any fault. */
     public static final List<String> HALF_RATE = List.of("-Dit.slowdown=2");
 
@@ -42,16 +37,11 @@ public final class ReferenceApplication implements AutoCloseable {
     /** Covers a pop's invisible time of 60 s, followed by a retry or a route refresh. */
     private static final long TIMEOUT_S = 120;
 
-    private final ManagedProcess process;
-    private final ParsedOutput<Send> sends;
-    private final ParsedOutput<Delivery> deliveries;
-    private final Set<MessageKind> kinds = EnumSet.complementOf(EnumSet.of(MessageKind.REQUEST));
+    private final Set<MessageKind> kinds = EnumSet.complementOf(EnumSet.of(MessageKind.PLAIN, MessageKind.REQUEST));
 
     /** @param process the client driver's command {@code application}, wherever it runs */
     public ReferenceApplication(ManagedProcess process) {
-        this.process = process;
-        sends = new ParsedOutput<>(process::lines, Send::parse);
-        deliveries = new ParsedOutput<>(process::lines, Delivery::parse);
+        super(process.name(), process, ConsumerKind.OF_APPLICATION);
     }
 
     /** Starts the application on the cluster's group, without waiting for it. Its topics and consumer groups begin with the name. */
@@ -88,14 +78,6 @@ public final class ReferenceApplication implements AutoCloseable {
                 ManagedProcess.start("application-" + name, folder, host.command(command), Map.of()));
     }
 
-    public List<Send> sends() {
-        return sends.get();
-    }
-
-    public List<Delivery> deliveries() {
-        return deliveries.get();
-    }
-
     /** Adds request-reply to the other kinds of message, and waits for the first replies. */
     public void startRequests() {
         if (Checkout.CLIENT_RELEASE.matches("5\\.3\\.[123]")) {
@@ -128,11 +110,11 @@ public final class ReferenceApplication implements AutoCloseable {
         Set<String> fresh = acknowledgedSince(sinceMs)
                 .filter(key -> MessageKind.of(key).isImmediate())
                 .collect(Collectors.toSet());
-        Map<ConsumerKind, Set<String>> queues = deliveries.get().stream()
+        Map<ConsumerKind, Set<String>> queues = deliveries().stream()
                 .filter(delivery -> fresh.contains(delivery.key()))
                 .collect(Collectors.groupingBy(
                         Delivery::consumer, Collectors.mapping(Delivery::queue, Collectors.toSet())));
-        return Stream.of(ConsumerKind.values())
+        return ConsumerKind.OF_APPLICATION.stream()
                 .filter(consumer -> queues.getOrDefault(consumer, Set.of()).size() < QUEUES)
                 .toList();
     }
@@ -148,7 +130,7 @@ public final class ReferenceApplication implements AutoCloseable {
         long nowMs = System.currentTimeMillis();
         await(
                 "both orderly consumers process messages",
-                () -> deliveries.get().stream()
+                () -> deliveries().stream()
                         .filter(delivery -> delivery.consumer() == ConsumerKind.ORDERLY && delivery.startMs() >= nowMs)
                         .map(Delivery::instance)
                         .collect(Collectors.toSet()),
@@ -161,7 +143,7 @@ public final class ReferenceApplication implements AutoCloseable {
         for (MessageKind kind : kinds) {
             await(
                     kind + " messages are consumed",
-                    () -> deliveries.get().stream()
+                    () -> deliveries().stream()
                             .filter(delivery -> MessageKind.of(delivery.key()) == kind)
                             .map(Delivery::consumer)
                             .collect(Collectors.toSet()),
@@ -182,7 +164,7 @@ public final class ReferenceApplication implements AutoCloseable {
         awaitBalanced();
     }
 
-    /** Returns when every send has its outcome. The consumers continue. */
+    @Override
     public void stopSending() {
         instruct("stop-sending");
     }
@@ -192,83 +174,38 @@ public final class ReferenceApplication implements AutoCloseable {
         stopSending();
         await(
                 "every acknowledged message is delivered",
-                () -> outstanding().stream().limit(20).toList(),
+                () -> checker().outstanding().stream().limit(20).toList(),
                 List::isEmpty);
     }
 
-    private List<Receipt> outstanding() {
-        return checker().outstanding();
-    }
-
-    /** Returns the checker of the history so far, without reading the topics again. */
-    public DeliveryChecker checker() {
-        return new DeliveryChecker(sends(), deliveries.get(), key -> true);
-    }
-
-    /** Stops sending, waits for outstanding deliveries, and returns the checker of the history. A loss is left to the checker. */
-    public DeliveryChecker finish() {
-        stopSending();
-        try {
-            // Not scaled by the machine's speed: RocketMQ's timers decide, and a known loss uses all of this time.
-            poll(Duration.ofSeconds(TIMEOUT_S * 3 / 2), () -> outstanding().size(), count -> count == 0);
-        } catch (ConditionTimeoutException e) {
-            System.out.println(process.name() + " gives up on " + outstanding().size() + " deliveries");
-        }
-        return new DeliveryChecker(sends(), deliveries.get(), readStoredKeys()::contains);
-    }
-
-    /** The running consumers may have received a message before it was lost, so a new one reads all queues. */
-    private Set<String> readStoredKeys() {
-        return readTopics().stream().flatMap(List::stream).map(Stored::key).collect(Collectors.toSet());
-    }
-
-    /** Reads each of the two topics from its first to its last message. */
+    @Override
     public List<List<Stored>> readTopics() {
         return List.of(Stored.parse(instruct("read")), Stored.parse(instruct("read-ordered")));
     }
 
-    /** Returns the lines that the application printed until it had carried out the instruction. */
     private List<String> instruct(String instruction) {
-        int before = process.lines().size();
-        process.input(instruction);
-        await(instruction + " is done", () -> linesFrom(before).contains("DONE " + instruction), done -> done);
-        return linesFrom(before);
-    }
-
-    private List<String> linesFrom(int first) {
-        List<String> lines = process.lines();
-        return lines.subList(first, lines.size());
+        return instruct(instruction, ("DONE " + instruction)::equals);
     }
 
     private <T> void await(String what, Supplier<T> value, Predicate<T> condition) {
-        try {
-            poll(Patience.of(TIMEOUT_S), value, condition);
-        } catch (ConditionTimeoutException e) {
-            throw new AssertionError(
-                    "timed out waiting until " + what + "; found " + value.get() + "\n" + process.tail(30), e);
-        }
+        await(what, TIMEOUT_S, value, condition);
     }
 
-    private <T> void poll(Duration timeout, Supplier<T> value, Predicate<T> condition) {
-        Awaitility.await()
-                .atMost(timeout)
-                .pollInSameThread()
-                .pollInterval(Duration.ofMillis(250))
-                .until(() -> {
-                    if (!process.isRunning()) {
-                        throw new IllegalStateException("the application has exited:\n" + process.tail(30));
-                    }
-                    return condition.test(value.get());
-                });
+    /** Its conditions take long to evaluate. */
+    @Override
+    protected Duration pollInterval() {
+        return Duration.ofMillis(250);
     }
 
     /** Closes its input, because killing {@code kubectl exec} would leave it running in its Pod. */
     @Override
     public void close() {
-        try (process) {
-            if (process.isRunning()) {
-                process.endInput(60);
+        try {
+            if (process().isRunning()) {
+                stop();
             }
+        } finally {
+            super.close();
         }
     }
 }

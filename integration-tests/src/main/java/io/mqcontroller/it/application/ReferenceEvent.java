@@ -1,9 +1,9 @@
 package io.mqcontroller.it.application;
 
-import io.mqcontroller.it.delivery.Check;
-import io.mqcontroller.it.delivery.EventWindow;
-import io.mqcontroller.it.delivery.MessageKind;
-import io.mqcontroller.it.delivery.Violation;
+import io.mqcontroller.it.check.EventWindow;
+import io.mqcontroller.it.check.Rule;
+import io.mqcontroller.it.check.Violation;
+import io.mqcontroller.it.history.MessageKind;
 import java.util.Locale;
 
 /**
@@ -43,8 +43,8 @@ public enum ReferenceEvent {
      */
     public boolean permits(Violation violation, long outcomeMs, EventWindow window) {
         boolean recovered = outcomeMs > window.struckMs() + RECOVERY_MS;
-        boolean repeated = violation.check() == Check.REPEATED;
-        boolean failed = violation.check() == Check.FAILED_SEND;
+        boolean repeated = violation.rule() == Rule.REPEATED;
+        boolean failed = violation.rule() == Rule.FAILED_SEND;
         return switch (this) {
             case BOTH_SLAVES_DOWN -> repeated || failed;
             case MASTER_HANGS -> repeated || (failed && outcomeMs >= window.struckMs() && !recovered);

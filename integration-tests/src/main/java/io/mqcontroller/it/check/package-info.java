@@ -1,2 +1,5 @@
-/** Checkers of histories: each takes what clients saw and names every violation. Pure. */
+/** The checker of message histories with its rules and reports, and further checks of a run. All but {@code Headroom} are pure. */
+@NullMarked
 package io.mqcontroller.it.check;
+
+import org.jspecify.annotations.NullMarked;

@@ -20,7 +20,7 @@ import org.awaitility.core.ConditionTimeoutException;
  * Apache's client for what is done at once, as making a topic or reading it: one process for all clusters of this JVM, one errand
  * after the other. It ends with this JVM; one that hangs or has ended is replaced at the next errand.
  */
-final class ClientErrands {
+public final class ClientErrands {
     private static final ClientErrands SHARED = new ClientErrands();
 
     private ManagedProcess process;
@@ -34,7 +34,7 @@ final class ClientErrands {
      * @param folder for its report
      * @return what it reported; if it did not end in time, what it was doing as well
      */
-    static List<String> run(Path folder, long withinSeconds, String... command) {
+    public static List<String> run(Path folder, long withinSeconds, String... command) {
         synchronized (SHARED) {
             return SHARED.runHere(folder, withinSeconds, command);
         }

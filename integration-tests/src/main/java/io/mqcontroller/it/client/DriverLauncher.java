@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record DriverLauncher(Path folder, String nameServer, List<String> clientOptions) {
-    static final List<String> SMALL_JVM = List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+    public static final List<String> SMALL_JVM = List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
     public ManagedProcess start(String command, String topic, List<String> arguments) {
         return start(command, Checkout.CLIENT_RELEASE, SMALL_JVM, command, topic, arguments);

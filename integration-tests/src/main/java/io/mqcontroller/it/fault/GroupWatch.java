@@ -16,10 +16,11 @@ public final class GroupWatch implements AutoCloseable {
     private final Thread thread;
     private volatile boolean running = true;
 
-    /** Begins at once. */
-    public GroupWatch(ControllerCluster controllers, String group) {
+    /** Begins immediately, with this view as the first state. */
+    public GroupWatch(ControllerCluster controllers, String group, GroupView before) {
         this.controllers = controllers;
         this.group = group;
+        keep(before);
         thread = new Thread(this::watch, "group-watch");
         thread.setDaemon(true);
         thread.start();
@@ -55,7 +56,7 @@ public final class GroupWatch implements AutoCloseable {
 
     private void keep(GroupView view) {
         synchronized (seen) {
-            Seen last = seen.isEmpty() ? null : seen.get(seen.size() - 1);
+            Seen last = seen.isEmpty() ? null : seen.getLast();
             if (last == null
                     || last.masterEpoch() != view.masterEpoch()
                     || !last.master().equals(view.master())) {

@@ -3,6 +3,9 @@ package io.mqcontroller.it.grpc;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
 import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.history.ConsumerKind;
+import io.mqcontroller.it.history.Send;
+import io.mqcontroller.it.load.Load;
 import io.mqcontroller.it.operator.AdminSession;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.process.ApacheCommand;
@@ -18,16 +21,18 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Runs two brokers with a proxy in each, a separate proxy, and an application for each library and kind of proxy. */
 public final class GrpcCluster implements AutoCloseable {
+    private static final String SEND_PAUSE_MS = "50";
     private static final String RELEASE = Checkout.NEWEST_RELEASE + "-proxy";
 
     private final TestCluster cluster;
     private final AdminSession admin;
     private final int routeRefreshSeconds;
     private final Map<Broker, String> endpoints = new HashMap<>();
-    private final List<GrpcApplication> applications = new ArrayList<>();
+    private final List<Load> applications = new ArrayList<>();
     private final int separateRemotingPort = Ports.free();
     private String separateEndpoint;
     private ManagedProcess separate;
@@ -111,7 +116,7 @@ public final class GrpcCluster implements AutoCloseable {
      * Replaces the applications with new ones on new topics, and waits until they send. The Java client gets the proxies of both
      * brokers, the master's first. The Node.js client cannot use a list, so it gets the slave's.
      */
-    public List<GrpcApplication> startApplications() {
+    public List<Load> startApplications() {
         stopApplications();
         endpoints.values().forEach(this::awaitProxy);
         String ofSlave = endpoints.get(slave());
@@ -128,11 +133,11 @@ public final class GrpcCluster implements AutoCloseable {
     }
 
     /** Adds an application behind the separate proxy. */
-    public GrpcApplication startJavaApplication(TopicType type) {
+    public Load startJavaApplication(TopicType type) {
         return startApplication(GrpcLibrary.JAVA, type, type + " topic", separateEndpoint);
     }
 
-    private GrpcApplication startApplication(GrpcLibrary library, TopicType type, String proxy, String endpoint) {
+    private Load startApplication(GrpcLibrary library, TopicType type, String proxy, String endpoint) {
         String topic = "grpc-" + ++topics;
         administer("updateTopic", "-t " + topic + " -r 4 -w 4 -a +message.type=" + type);
         if (type != TopicType.NORMAL) {
@@ -141,7 +146,13 @@ public final class GrpcCluster implements AutoCloseable {
                     "-g " + topic + "-push -o true"
                             + (type == TopicType.LITE ? " --attributes +lite.bind.topic=" + topic : ""));
         }
-        GrpcApplication application = new GrpcApplication(library, proxy, endpoint, topic, type, cluster.folder());
+        Path home = cluster.folder().resolve("home-" + topic);
+        List<String> command = new ArrayList<>(library.command(home));
+        command.addAll(List.of(endpoint, topic, SEND_PAUSE_MS, type.name()));
+        Load application = new Load(
+                library + ", " + proxy,
+                ManagedProcess.start(topic, cluster.folder(), command, Map.of("HOME", home.toString())),
+                type.consumers());
         applications.add(application);
         return application;
     }
@@ -166,28 +177,43 @@ public final class GrpcCluster implements AutoCloseable {
     }
 
     /** A message whose delivery was interrupted returns after its invisible time, which is a minute for a push consumer. */
-    public void awaitReceived(GrpcApplication application, String consumer) {
-        List<String> acknowledged = application.acknowledgedSince(0);
-        cluster.await(
-                application + ": the " + consumer + " consumer has every acknowledged message",
-                150,
-                () -> application.notReceivedBy(consumer, acknowledged),
-                List::isEmpty);
+    public void awaitReceived(Load application) {
+        for (ConsumerKind consumer : application.history().consumers()) {
+            List<String> acknowledged =
+                    application.history().acknowledged().stream().map(Send::key).toList();
+            cluster.await(
+                    application + ": the " + consumer + " consumer has every acknowledged message",
+                    150,
+                    () -> {
+                        Set<String> received = application
+                                .history()
+                                .seenBy(consumer)
+                                .receivedAtMs()
+                                .keySet();
+                        return acknowledged.stream()
+                                .filter(key -> !received.contains(key))
+                                .toList();
+                    },
+                    List::isEmpty);
+        }
     }
 
     /** Waits until each application has had this many more messages acknowledged. */
     public void awaitMoreSends(int count) {
         long nowMs = System.currentTimeMillis();
-        for (GrpcApplication application : applications) {
+        for (Load application : applications) {
             cluster.await(
                     application + " sends",
                     120,
-                    () -> application.acknowledgedSince(nowMs).size() >= count);
+                    () -> application.history().sendsEndedSince(nowMs).stream()
+                                    .filter(Send::isAcknowledged)
+                                    .count()
+                            >= count);
         }
     }
 
     public void stopApplications() {
-        applications.forEach(GrpcApplication::close);
+        applications.forEach(Load::close);
         applications.clear();
     }
 

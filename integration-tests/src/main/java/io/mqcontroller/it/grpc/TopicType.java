@@ -1,5 +1,6 @@
 package io.mqcontroller.it.grpc;
 
+import io.mqcontroller.it.history.ConsumerKind;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -10,10 +11,7 @@ public enum TopicType {
     FIFO,
     LITE;
 
-    /** The driver spreads its numbered messages over this many message groups or Lite topics. */
-    public static final int SEQUENCES = 4;
-
-    public List<String> consumers() {
-        return this == NORMAL ? GrpcApplication.CONSUMERS : List.of("push");
+    public List<ConsumerKind> consumers() {
+        return this == NORMAL ? List.of(ConsumerKind.SIMPLE, ConsumerKind.PUSH) : List.of(ConsumerKind.ORDERLY);
     }
 }

@@ -21,15 +21,7 @@ public record Send(long startMs, long endMs, Outcome outcome, String key, String
         UNKNOWN
     }
 
-    /** The sends among the lines of a producer. */
-    public static List<Send> parse(List<String> lines) {
-        return lines.stream()
-                .filter(line -> line.startsWith("SEND "))
-                .map(Send::of)
-                .toList();
-    }
-
-    private static Send of(String line) {
+    static Send parse(String line) {
         String[] part = line.split(" ", 8);
         Outcome outcome = switch (part[3]) {
             case "ok" -> Outcome.ACKNOWLEDGED;
@@ -40,20 +32,14 @@ public record Send(long startMs, long endMs, Outcome outcome, String key, String
         return new Send(Long.parseLong(part[1]), Long.parseLong(part[2]), outcome, part[4], part[7]);
     }
 
-    /** The longest time between two acknowledgements, of those that ended later than this; 0 if there is none. */
-    public static long longestSilenceMs(List<Send> sends, long sinceMs) {
-        long[] ends = sends.stream()
-                .filter(Send::isAcknowledged)
-                .mapToLong(Send::endMs)
-                .sorted()
-                .toArray();
-        long longestMs = 0;
-        for (int i = 1; i < ends.length; i++) {
-            if (ends[i] > sinceMs) {
-                longestMs = Math.max(longestMs, ends[i] - ends[i - 1]);
-            }
-        }
-        return longestMs;
+    /** The address of the broker that stored a direct send, or at which it failed. */
+    public String broker() {
+        return detail.split(" ", 2)[0];
+    }
+
+    /** The number with which its key ends. */
+    public long number() {
+        return Long.parseLong(key.substring(key.lastIndexOf('-') + 1));
     }
 
     /**

@@ -1,2 +1,5 @@
-/** What clients saw: sends with their outcome, messages that could be read. Values only; no thread. */
+/** What clients saw: sends with their outcomes, deliveries, and the messages that could be read. Pure: no threads, clocks or I/O. */
+@NullMarked
 package io.mqcontroller.it.history;
+
+import org.jspecify.annotations.NullMarked;

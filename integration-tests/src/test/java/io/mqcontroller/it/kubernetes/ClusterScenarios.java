@@ -8,15 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.application.ReferenceApplication;
+import io.mqcontroller.it.check.Checker;
+import io.mqcontroller.it.check.EventTable;
+import io.mqcontroller.it.check.EventWindow;
 import io.mqcontroller.it.check.Headroom;
-import io.mqcontroller.it.check.NothingAcknowledgedIsLost;
-import io.mqcontroller.it.delivery.Check;
-import io.mqcontroller.it.delivery.DeliveryChecker;
-import io.mqcontroller.it.delivery.EventTable;
-import io.mqcontroller.it.delivery.EventWindow;
-import io.mqcontroller.it.delivery.MessageKind;
+import io.mqcontroller.it.check.Rule;
 import io.mqcontroller.it.fault.Report;
-import io.mqcontroller.it.grpc.GrpcApplication;
+import io.mqcontroller.it.grpc.TopicType;
+import io.mqcontroller.it.history.MessageKind;
 import io.mqcontroller.it.kubernetes.HelmRelease.Pod;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,7 +81,7 @@ abstract class ClusterScenarios {
         createTopic("grpc");
         shell.run("kubectl rollout status deployment/mq-proxy --timeout=4m");
         return new ObservedClient(
-                "gRPC", host.grpcClient(release.host("proxy") + ":8081 grpc 200"), GrpcApplication.CONSUMERS);
+                "gRPC", host.grpcClient(release.host("proxy") + ":8081 grpc 200"), TopicType.NORMAL.consumers());
     }
 
     final void createTopic(String topic) {
@@ -102,12 +101,9 @@ abstract class ClusterScenarios {
 
     private void finish(String host, ReferenceApplication application) {
         try (application) {
-            DeliveryChecker checker = application.finish();
+            Checker checker = application.finish();
             Report.line("kubernetes " + variant + ", client " + host + ":\n" + EventTable.of(checker.reports(events)));
-            assertEquals(List.of(), checker.violations(Check.LOST, Check.REORDERED, Check.PHANTOM));
-            application
-                    .readTopics()
-                    .forEach(topic -> assertEquals(List.of(), NothingAcknowledgedIsLost.unevenOffsets(topic)));
+            assertEquals(List.of(), checker.violations(Rule.LOST, Rule.REORDERED, Rule.PHANTOM, Rule.WRONG_OFFSET));
         }
     }
 

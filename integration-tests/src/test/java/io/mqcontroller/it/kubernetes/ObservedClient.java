@@ -2,6 +2,9 @@ package io.mqcontroller.it.kubernetes;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.it.history.ConsumerKind;
+import io.mqcontroller.it.history.Delivery;
+import io.mqcontroller.it.history.History;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.process.ManagedProcess;
 import java.util.HashMap;
@@ -14,10 +17,10 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Follows the output of a client that runs beside the reference application.
  *
- * @param consumers their names in that output; none for a plain producer
+ * @param consumers none for a plain producer
  */
 @NullMarked
-record ObservedClient(String name, ManagedProcess process, List<String> consumers) implements AutoCloseable {
+record ObservedClient(String name, ManagedProcess process, List<ConsumerKind> consumers) implements AutoCloseable {
     void awaitFlow() {
         long sinceMs = System.currentTimeMillis();
         HelmRelease.await(name + " sends and receives")
@@ -37,20 +40,14 @@ record ObservedClient(String name, ManagedProcess process, List<String> consumer
     }
 
     private Map<String, List<Long>> timesByRole() {
-        List<String> lines = process.lines();
+        History history = History.of(process.lines());
         Map<String, List<Long>> times = new HashMap<>();
-        times.put(
-                "producer",
-                Send.parse(lines).stream()
-                        .filter(Send::isAcknowledged)
-                        .map(Send::endMs)
-                        .toList());
-        for (String consumer : consumers) {
+        times.put("producer", history.acknowledged().stream().map(Send::endMs).toList());
+        for (ConsumerKind consumer : consumers) {
             times.put(
-                    consumer,
-                    lines.stream()
-                            .filter(line -> line.startsWith("RECV ") && line.endsWith(" " + consumer))
-                            .map(line -> Long.valueOf(line.split(" ", -1)[1]))
+                    consumer.name(),
+                    history.seenBy(consumer).deliveries().stream()
+                            .map(Delivery::startMs)
                             .sorted()
                             .toList());
         }

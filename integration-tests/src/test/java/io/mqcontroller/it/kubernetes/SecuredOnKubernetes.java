@@ -6,9 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.mqcontroller.it.client.ClientProcess;
+import io.mqcontroller.it.history.History;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.kubernetes.HelmRelease.Pod;
+import io.mqcontroller.it.load.Client;
 import io.mqcontroller.it.manual.ManualPage;
 import io.mqcontroller.it.process.ManagedProcess;
 import java.util.List;
@@ -86,7 +87,7 @@ class SecuredOnKubernetes extends ClusterScenarios {
         assertCannotSend(pod.with(TLS), remoting);
         try (ManagedProcess producer = pod.with(TLS)
                 .with(USER)
-                .client("send " + remoting + " grpc proxied rate=5 " + ClientProcess.SINGLE_ATTEMPT)) {
+                .client("send " + remoting + " grpc keys=proxied rate=5 " + Client.SINGLE_ATTEMPT)) {
             await("a send through the proxy").untilAsserted(() -> assertContains("SEND_OK", producer.tail(10)));
             producer.endInput(60);
         }
@@ -94,10 +95,11 @@ class SecuredOnKubernetes extends ClusterScenarios {
 
     private static void assertCannotSend(ClientHost host, String nameServer) {
         try (ManagedProcess producer =
-                host.client("send " + nameServer + " grpc rejected rate=5 " + ClientProcess.SINGLE_ATTEMPT)) {
-            await("three attempts").until(() -> Send.parse(producer.lines()).size() >= 3);
+                host.client("send " + nameServer + " grpc keys=rejected rate=5 " + Client.SINGLE_ATTEMPT)) {
+            await("three attempts")
+                    .until(() -> History.of(producer.lines()).sends().size() >= 3);
             producer.endInput(60);
-            assertFalse(Send.parse(producer.lines()).stream().anyMatch(Send::isAcknowledged));
+            assertFalse(History.of(producer.lines()).sends().stream().anyMatch(Send::isAcknowledged));
         }
     }
 

@@ -37,7 +37,7 @@ class UnsecuredOnKubernetes extends ClusterScenarios {
         ManagedProcess producer = ClientHost.inPod(shell)
                 .with("-Dcom.rocketmq.remoting.client.closeSocketIfTimeout=false")
                 .with("-Dcom.rocketmq.sendMessageWithVIPChannel=true")
-                .client("send " + nameServer.ip() + ":9876 old old rate=5");
+                .client("send " + nameServer.ip() + ":9876 old rate=5");
         try (ObservedClient client = new ObservedClient("Java with the defaults of 4.4", producer, List.of())) {
             client.awaitFlow();
             partition("partition-node-old-client", master, client::awaitFlow);

@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.application.ShortTimers;
-import io.mqcontroller.it.delivery.Check;
-import io.mqcontroller.it.delivery.DeliveryChecker;
-import io.mqcontroller.it.delivery.MessageKind;
-import io.mqcontroller.it.delivery.Violation;
+import io.mqcontroller.it.check.Checker;
+import io.mqcontroller.it.check.Rule;
+import io.mqcontroller.it.check.Violation;
+import io.mqcontroller.it.history.MessageKind;
 import io.mqcontroller.it.history.Send;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -71,15 +71,15 @@ public final class SiteApplication implements Application, AutoCloseable {
 
     @Override
     public void finish() {
-        DeliveryChecker checker = application().finish();
-        count(checker.violations()).forEach((what, count) -> System.out.println(what + ": " + count));
-        assertEquals(Map.of(), count(checker.violations(Check.LOST, Check.REORDERED, Check.PHANTOM)));
+        Checker checker = application().finish();
+        count(checker.violations(Rule.DELIVERY)).forEach((what, count) -> System.out.println(what + ": " + count));
+        assertEquals(Map.of(), count(checker.violations(Rule.LOST, Rule.REORDERED, Rule.PHANTOM)));
     }
 
     private Map<String, Long> count(List<Violation> violations) {
         return violations.stream()
                 .collect(Collectors.groupingBy(
-                        violation -> procedureAt(violation.atMs()) + ": " + violation.check() + " "
+                        violation -> procedureAt(violation.atMs()) + ": " + violation.rule() + " "
                                 + MessageKind.of(violation.key()),
                         TreeMap::new,
                         Collectors.counting()));

@@ -1,7 +1,7 @@
 package io.mqcontroller.it.suite;
 
 import io.mqcontroller.it.cluster.TestCluster;
-import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.load.Load;
 import io.mqcontroller.it.operator.AdminTool;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.ClassArchives;
@@ -24,7 +24,7 @@ public final class ClassArchiveTraining {
                         .brokerKey("timerWheelEnable", "true")
                         .brokerKey("allAckInSyncStateSet", "true")
                         .start();
-                Workload workload = Workload.start(cluster)) {
+                Load workload = Load.start(cluster)) {
             new AdminTool(
                             Checkout.NEWEST_RELEASE,
                             cluster.folder(),

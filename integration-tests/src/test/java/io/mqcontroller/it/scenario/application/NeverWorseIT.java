@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.application.ShortTimers;
+import io.mqcontroller.it.check.Checker;
+import io.mqcontroller.it.check.EventReport;
+import io.mqcontroller.it.check.EventTable;
+import io.mqcontroller.it.check.EventWindow;
+import io.mqcontroller.it.check.Rule;
 import io.mqcontroller.it.cluster.TestCluster;
-import io.mqcontroller.it.delivery.Check;
-import io.mqcontroller.it.delivery.DeliveryChecker;
-import io.mqcontroller.it.delivery.EventReport;
-import io.mqcontroller.it.delivery.EventTable;
-import io.mqcontroller.it.delivery.EventWindow;
 import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.fault.SmallDisk;
 import java.util.ArrayDeque;
@@ -79,12 +79,12 @@ class NeverWorseIT {
             windows.add(new EventWindow(trouble.name(), beginMs, beginMs, System.currentTimeMillis()));
         }
 
-        DeliveryChecker ours = applications.get(0).finish();
+        Checker ours = applications.get(0).finish();
         applications.get(1).stopSending();
         List<EventReport> agent = ours.reports(windows);
         List<EventReport> unmodified = applications.get(1).checker().reports(windows);
         Report.line("with the agent\n" + EventTable.of(agent) + "unmodified\n" + EventTable.of(unmodified));
-        assertEquals(List.of(), ours.violations(Check.LOST, Check.PHANTOM, Check.HELD_CONCURRENTLY));
+        assertEquals(List.of(), ours.violations(Rule.LOST, Rule.PHANTOM, Rule.HELD_CONCURRENTLY));
         List<String> worse = new ArrayList<>();
         for (int i = 0; i < windows.size(); i++) {
             worse.addAll(whereWorse(agent.get(i), unmodified.get(i)));
@@ -121,7 +121,7 @@ class NeverWorseIT {
     private static List<String> whereWorse(EventReport agent, EventReport unmodified) {
         String trouble = agent.event().name();
         List<String> worse = new ArrayList<>();
-        if (agent.count(Check.FAILED_SEND) > unmodified.count(Check.FAILED_SEND)) {
+        if (agent.count(Rule.FAILED_SEND) > unmodified.count(Rule.FAILED_SEND)) {
             worse.add(trouble + ": more sends fail");
         }
         agent.delaysMs().forEach((delay, ms) -> {

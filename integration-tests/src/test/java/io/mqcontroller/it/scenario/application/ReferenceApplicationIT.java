@@ -5,9 +5,10 @@ import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.application.ReferenceCluster;
 import io.mqcontroller.it.application.ReferenceEvent;
 import io.mqcontroller.it.application.ShortTimers;
+import io.mqcontroller.it.check.Checker;
+import io.mqcontroller.it.check.EventTable;
+import io.mqcontroller.it.check.Rule;
 import io.mqcontroller.it.cluster.TestCluster;
-import io.mqcontroller.it.delivery.DeliveryChecker;
-import io.mqcontroller.it.delivery.EventTable;
 import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.fixtures.Judgement;
 import io.mqcontroller.it.fixtures.Judgement.Trial;
@@ -62,12 +63,13 @@ class ReferenceApplicationIT {
             EventRunner runner = new EventRunner(cluster, application);
             List<Trial> trials =
                     events.stream().map(event -> Trial.run(runner, event)).toList();
-            DeliveryChecker checker = application.finish();
+            Checker checker = application.finish();
 
             Report.line("reference application, secured, " + title + ":\n"
                     + EventTable.of(checker.reports(runner.windows())) + trials);
             application.awaitEachKind();
-            Judgement.conclude(trials, checker.violations(), application.sends(), application.deliveries());
+            Judgement.conclude(
+                    trials, checker.violations(Rule.DELIVERY), application.sends(), application.deliveries());
         }
     }
 }

@@ -2,14 +2,13 @@ package io.mqcontroller.it.scenario.campaigns;
 
 import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.broker.Broker;
-import io.mqcontroller.it.delivery.Check;
-import io.mqcontroller.it.delivery.DeliveryChecker;
-import io.mqcontroller.it.delivery.EventTable;
-import io.mqcontroller.it.delivery.EventWindow;
+import io.mqcontroller.it.check.Checker;
+import io.mqcontroller.it.check.EventTable;
+import io.mqcontroller.it.check.EventWindow;
+import io.mqcontroller.it.check.Rule;
 import io.mqcontroller.it.fixtures.InternalErrors;
 import io.mqcontroller.it.history.Send;
-import io.mqcontroller.it.load.Traffic;
-import io.mqcontroller.it.load.TwoSides;
+import io.mqcontroller.it.load.Load;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.scenario.campaigns.Outcome.GroupOutcome;
 import io.mqcontroller.raft.linearizability.Verdict;
@@ -99,7 +98,7 @@ final class Campaign {
         wholeAfterMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - healedNanos);
         phase("is whole");
         for (int i = 0; violations.isEmpty() && i < plan.groups().size(); i++) {
-            TwoSides sides = clients.sides().get(i);
+            Load sides = clients.sides().get(i);
             check("the group acknowledges", () -> sides.awaitMore(MORE));
         }
         EventWindow window = new EventWindow("seed " + plan.seed(), beginMs, beginMs, System.currentTimeMillis());
@@ -145,21 +144,24 @@ final class Campaign {
 
     private GroupOutcome checkMessages(int number) {
         GroupPlan group = plan.groups().get(number);
-        TwoSides ofGroup = clients.sides().get(number);
+        Load ofGroup = clients.sides().get(number);
         List<Send> lost = new ArrayList<>();
-        check(group.name() + ": all that is there can be read", () -> lost.addAll(ofGroup.lostSends()));
+        check(
+                group.name() + ": all that is there can be read",
+                () -> lost.addAll(
+                        ofGroup.finishAndCheck(Rule.REJECTED_AND_STORED).lost()));
         // A full disk may leave half a message in the log, and RocketMQ gives its offset to another one.
         if (!wasStruckBy(IncidentKind.MASTER_WITH_FULL_DISK, number)) {
-            check(group.name() + ": offsets follow each other", ofGroup::checkOffsets);
+            check(group.name() + ": offsets follow each other", () -> ofGroup.check(List.of(Rule.WRONG_OFFSET)));
         }
-        boolean bothAtOnce = !ofGroup.overlaps().isEmpty();
+        boolean bothAtOnce = !ofGroup.checker().violations(Rule.TWO_MASTERS).isEmpty();
         if (group.allHaveAgents()) {
-            check(group.name() + ": brokers take turns", ofGroup::checkTurns);
+            check(group.name() + ": brokers take turns", () -> ofGroup.check(Rule.SPLIT_BRAIN));
         }
         // One is enough: judging each of thousands would take an hour.
         lost.stream()
                 .filter(send ->
-                        !mayBeLost(number, send, broker -> ofGroup.sends(broker).contains(send)))
+                        !mayBeLost(number, send, broker -> broker.address().equals(send.broker())))
                 .findFirst()
                 .ifPresent(first -> violations.add(group.name() + ": " + lost.size()
                         + " acknowledged and gone, the first against the rule " + first));
@@ -167,7 +169,12 @@ final class Campaign {
         if (group.allHaveAgents()) {
             check(group.name() + ": all replicas know the newest epoch", () -> awaitEqualEpochs(number));
         }
-        return new GroupOutcome(group, ofGroup.acknowledged(), lost.size(), bothAtOnce, ofGroup.longestSilenceMs());
+        return new GroupOutcome(
+                group,
+                ofGroup.acknowledged(),
+                lost.size(),
+                bothAtOnce,
+                ofGroup.history().longestSilenceMs(0));
     }
 
     private boolean wasStruckBy(IncidentKind kind, int number) {
@@ -184,8 +191,10 @@ final class Campaign {
                 .filter(i -> !group.allAck() || group.replicas().get(i).dropsSlavesUnasked())
                 .mapToObj(cluster.brokers(number)::get)
                 .filter(byWhom)
-                .anyMatch(broker ->
-                        clients.sides().get(number).isAmongItsLast(broker, send.endMs(), LAST_OF_A_MASTER_MS));
+                .anyMatch(broker -> clients.sides()
+                        .get(number)
+                        .history()
+                        .isAmongTheLastOf(broker.address(), send.endMs(), LAST_OF_A_MASTER_MS));
     }
 
     /** Where a log was cut, a consumer that had read the lost messages skips those that took their offsets. */
@@ -215,7 +224,7 @@ final class Campaign {
     }
 
     private void checkConsumers() {
-        Traffic traffic = clients.traffic();
+        Load traffic = clients.traffic();
         for (int i = 0; i < groups.size(); i++) {
             int number = i;
             String name = plan.groups().get(number).name();
@@ -226,13 +235,14 @@ final class Campaign {
                             .await(
                                     "nothing is missing",
                                     90,
-                                    () -> traffic.missingFrom(name).stream()
+                                    () -> traffic.checker().lost().stream()
+                                            .filter(send -> send.detail().endsWith(" " + name))
                                             .filter(send -> !mayBeMissed(number, send))
                                             .findFirst(),
                                     Optional::isEmpty));
         }
 
-        long stepBackMs = traffic.longestStepBackMs(plan.names(GroupPlan::allHaveAgents));
+        long stepBackMs = traffic.history().longestStepBackMs(plan.names(GroupPlan::allHaveAgents));
         if (stepBackMs > REPEATED_WITHIN_MS) {
             violations.add("a consumer was told again what it had heard " + stepBackMs + " ms before the last message");
         }
@@ -241,16 +251,18 @@ final class Campaign {
     /** Overlapping faults may fail sends, repeat messages and outlast a queue's lock, so those are only reported. */
     private void checkApplication(ReferenceApplication application, EventWindow window) {
         check("the reference application receives every kind of message", application::awaitAllDelivered);
-        DeliveryTimes times = new DeliveryTimes(application.sends(), application.deliveries());
-        times.early(cluster.wrongClocks()).ifPresent(early -> violations.add("a delivery was early: " + early));
-        health.flatMap(watch -> times.overdueUnreported(watch.samples()))
-                .ifPresent(late -> violations.add("the groups were ok while a delivery was a minute overdue: " + late));
-        DeliveryChecker checker = application.checker();
+        application.history().setWrongClocks(cluster.wrongClocks());
+        health.ifPresent(watch -> application.history().setHealth(watch.samples()));
+        Checker checker = application.checker();
         System.out.println(
                 "CAMPAIGN the reference application saw:\n" + EventTable.of(checker.reports(List.of(window))));
-        checker.violations(Check.REORDERED, Check.PHANTOM).stream()
-                .findFirst()
-                .ifPresent(first -> violations.add("the reference application saw " + first));
+        List<Rule> rules = new ArrayList<>(List.of(Rule.EARLY, Rule.REORDERED, Rule.PHANTOM));
+        health.ifPresent(_ -> rules.add(Rule.OVERDUE));
+        for (Rule rule : rules) {
+            checker.violations(rule).stream()
+                    .findFirst()
+                    .ifPresent(first -> violations.add("the reference application saw " + first));
+        }
     }
 
     private void checkControllers() throws InterruptedException {

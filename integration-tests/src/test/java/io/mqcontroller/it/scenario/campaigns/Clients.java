@@ -4,10 +4,10 @@ import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.application.ShortTimers;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.calls.ClientHistory;
-import io.mqcontroller.it.client.ClientProcess;
-import io.mqcontroller.it.delivery.MessageKind;
-import io.mqcontroller.it.load.Traffic;
-import io.mqcontroller.it.load.TwoSides;
+import io.mqcontroller.it.history.MessageKind;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
+import io.mqcontroller.it.load.TestTopic;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -27,8 +27,8 @@ final class Clients implements AutoCloseable {
 
     private final Plan plan;
     private final CampaignCluster cluster;
-    private final List<TwoSides> sides = new ArrayList<>();
-    private Optional<Traffic> traffic = Optional.empty();
+    private final List<Load> sides = new ArrayList<>();
+    private Optional<Load> traffic = Optional.empty();
     private Optional<ReferenceApplication> application = Optional.empty();
     private Optional<ClientHistory> history = Optional.empty();
 
@@ -43,10 +43,11 @@ final class Clients implements AutoCloseable {
         Predicate<GroupPlan> hasNewAgents = group -> group.allHaveAgents() && !cluster.beginsWithOldRelease();
         for (int i = 0; i < plan.groups().size(); i++) {
             int largeBytes = hasNewAgents.test(plan.groups().get(i)) ? LARGE_BYTES : 0;
-            sides.add(TwoSides.watch(cluster.groups().get(i), SENDS_PER_S, largeBytes));
+            sides.add(Load.start(
+                    cluster.groups().get(i),
+                    Client.direct().with("rate", SENDS_PER_S).with("largeBytes", largeBytes)));
         }
-        createTopic(ORDERS);
-        traffic = Optional.of(new Traffic(cluster.folder(), cluster.nameServer(), ORDERS, ORDERS_PER_S));
+        traffic = Optional.of(Load.startWithConsumer(createTopic(ORDERS), ORDERS_PER_S));
         Predicate<GroupPlan> losesNothing = hasNewAgents.and(GroupPlan::losesNothing);
         if (!plan.names(losesNothing).isEmpty()) {
             application = Optional.of(ReferenceApplication.start(
@@ -63,21 +64,21 @@ final class Clients implements AutoCloseable {
         }
     }
 
-    private void createTopic(String topic) {
+    private TestTopic createTopic(String topic) {
         List<String> brokers = cluster.groups().stream()
                 .flatMap(group -> group.brokers().stream())
                 .map(Broker::address)
                 .toList();
-        ClientProcess.createTopic(cluster.folder(), cluster.nameServer(), topic, 4, brokers);
+        return TestTopic.of(cluster.folder(), cluster.nameServer(), topic).create(4, brokers);
     }
 
     /** Who sends to each broker of a group, in the order of the groups. */
-    List<TwoSides> sides() {
+    List<Load> sides() {
         return sides;
     }
 
     /** A producer and a consumer of all groups. */
-    Traffic traffic() {
+    Load traffic() {
         return traffic.orElseThrow();
     }
 
@@ -95,14 +96,14 @@ final class Clients implements AutoCloseable {
     void stopSending() {
         application.ifPresent(ReferenceApplication::stopSending);
         traffic().stopSending();
-        sides.forEach(TwoSides::finish);
+        sides.forEach(Load::stopSending);
     }
 
     @Override
     public void close() {
         history.ifPresent(ClientHistory::close);
         application.ifPresent(ReferenceApplication::close);
-        traffic.ifPresent(Traffic::close);
-        sides.forEach(TwoSides::close);
+        traffic.ifPresent(Load::close);
+        sides.forEach(Load::close);
     }
 }

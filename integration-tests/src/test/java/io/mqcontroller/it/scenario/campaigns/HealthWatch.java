@@ -1,6 +1,7 @@
 package io.mqcontroller.it.scenario.campaigns;
 
-import io.mqcontroller.it.delivery.EventWindow;
+import io.mqcontroller.it.check.EventWindow;
+import io.mqcontroller.it.history.History.Health;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.remoting.Json;
 import java.util.List;
@@ -21,11 +22,8 @@ final class HealthWatch implements AutoCloseable {
     private static final long WINDOW_MS = 10_000;
     private static final long PERIOD_MS = 1_000;
 
-    private final List<Sample> samples = new CopyOnWriteArrayList<>();
+    private final List<Health> samples = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
-
-    /** Says whether all groups were ok at some moment between two times of the wall clock. */
-    record Sample(long startMs, long endMs, boolean ok) {}
 
     /**
      * @param groupList runs {@code mqctl group list -o json}
@@ -36,7 +34,7 @@ final class HealthWatch implements AutoCloseable {
                 () -> {
                     long startMs = System.currentTimeMillis();
                     boolean ok = areAllOk(groupList, isUsed);
-                    samples.add(new Sample(startMs, System.currentTimeMillis(), ok));
+                    samples.add(new Health(startMs, System.currentTimeMillis(), ok));
                 },
                 0,
                 PERIOD_MS,
@@ -63,17 +61,17 @@ final class HealthWatch implements AutoCloseable {
         return unreportedOutage(List.copyOf(samples), sends);
     }
 
-    static OptionalLong unreportedOutage(List<Sample> samples, List<Send> sends) {
+    static OptionalLong unreportedOutage(List<Health> samples, List<Send> sends) {
         return samples.stream()
-                .mapToLong(Sample::startMs)
+                .mapToLong(Health::startMs)
                 .filter(fromMs -> staysOk(samples, fromMs) && mostFail(sends, fromMs))
                 .findFirst();
     }
 
-    private static boolean staysOk(List<Sample> samples, long fromMs) {
+    private static boolean staysOk(List<Health> samples, long fromMs) {
         return samples.stream()
                 .filter(sample -> sample.endMs() >= fromMs)
-                .takeWhile(Sample::ok)
+                .takeWhile(Health::ok)
                 .anyMatch(sample -> sample.startMs() >= fromMs + WINDOW_MS);
     }
 
@@ -89,20 +87,20 @@ final class HealthWatch implements AutoCloseable {
                         > 0);
     }
 
-    List<Sample> samples() {
+    List<Health> samples() {
         return List.copyOf(samples);
     }
 
     boolean wasEverOk() {
-        return samples.stream().anyMatch(Sample::ok);
+        return samples.stream().anyMatch(Health::ok);
     }
 
     /** Whether there are samples from this window, and all are ok. */
     boolean wasOkIn(EventWindow window) {
-        List<Sample> within = samples.stream()
+        List<Health> within = samples.stream()
                 .filter(sample -> sample.startMs() >= window.beginMs() && sample.endMs() < window.endMs())
                 .toList();
-        return !within.isEmpty() && within.stream().allMatch(Sample::ok);
+        return !within.isEmpty() && within.stream().allMatch(Health::ok);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.mqcontroller.it.scenario.campaigns;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.it.history.History;
 import io.mqcontroller.it.history.Send;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
@@ -13,8 +14,7 @@ class HealthWatchTest {
     private static boolean isViolated(long outageSeconds, long reportedFromSecond) {
         return HealthWatch.unreportedOutage(
                         LongStream.range(0, 30)
-                                .mapToObj(
-                                        s -> new HealthWatch.Sample(s * 1_000, s * 1_000 + 10, s < reportedFromSecond))
+                                .mapToObj(s -> new History.Health(s * 1_000, s * 1_000 + 10, s < reportedFromSecond))
                                 .toList(),
                         LongStream.range(0, 30)
                                 .mapToObj(s -> new Send(

@@ -8,9 +8,9 @@ import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.application.ReferenceEvent;
 import io.mqcontroller.it.application.ShortTimers;
 import io.mqcontroller.it.broker.Broker;
-import io.mqcontroller.it.delivery.Check;
-import io.mqcontroller.it.delivery.DeliveryChecker;
-import io.mqcontroller.it.delivery.EventTable;
+import io.mqcontroller.it.check.Checker;
+import io.mqcontroller.it.check.EventTable;
+import io.mqcontroller.it.check.Rule;
 import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.fixtures.InternalErrors;
 import io.mqcontroller.it.process.Checkout;
@@ -87,10 +87,10 @@ class PartialFaultCampaignIT {
                 // A killed broker is not started again, so the event would not end.
                 runner.run(fault.name().toLowerCase(Locale.ROOT), () -> fault.happen(site, random));
             }
-            DeliveryChecker checker = application.finish();
+            Checker checker = application.finish();
 
             Report.line("partial faults, seed " + seed + ":\n" + EventTable.of(checker.reports(runner.windows())));
-            assertEquals(List.of(), checker.violations(Check.LOST, Check.REORDERED, Check.PHANTOM));
+            assertEquals(List.of(), checker.violations(Rule.LOST, Rule.REORDERED, Rule.PHANTOM));
             assertEquals(
                     OptionalLong.empty(), health.unreportedOutage(application.sends()), "ok while most sends failed");
             assertEquals(List.of(), InternalErrors.in(site.cluster().servers().folder()));

@@ -4,8 +4,8 @@ import io.mqcontroller.aged.AgedStore;
 import io.mqcontroller.aged.Trait;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
-import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.load.TestTopic;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -44,15 +44,14 @@ final class PlainPair {
         });
         group.await("both have started", 60, () -> Stream.of(master, slave).allMatch(Broker::hasBooted));
         String topic = TOPIC + "-" + group.groupName();
-        String nameServer = group.nameServer().address();
-        ClientProcess.createTopic(group.folder(), nameServer, topic, 4, List.of(master.address()));
-        ClientProcess.fill(group.folder(), nameServer, topic, FIRST_MEBIBYTES);
+        TestTopic filled = TestTopic.of(group, topic).create(4, List.of(master.address()));
+        filled.fill(FIRST_MEBIBYTES);
         group.await(
                 "the slave has all",
                 60,
                 () -> slave.commitLog().end() == master.commitLog().end());
         slave.process().terminate(60);
-        ClientProcess.fill(group.folder(), nameServer, topic, 2);
+        filled.fill(2);
         master.process().terminate(60);
         List.of(master, slave).forEach(PlainPair::expireOldestFile);
 

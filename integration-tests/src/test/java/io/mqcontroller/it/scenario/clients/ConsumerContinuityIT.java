@@ -6,16 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
-import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.fixtures.ClusterScenario;
 import io.mqcontroller.it.fixtures.MembersTool;
 import io.mqcontroller.it.fixtures.WireClient;
-import io.mqcontroller.it.history.Receptions;
+import io.mqcontroller.it.history.ConsumerKind;
 import io.mqcontroller.it.history.Send;
-import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
+import io.mqcontroller.it.load.TestTopic;
 import io.mqcontroller.it.process.Checkout;
 import java.io.IOException;
 import java.net.SocketException;
@@ -55,8 +56,7 @@ class ConsumerContinuityIT extends ClusterScenario {
         String topic = change.name();
         Broker former = cluster.master();
         Broker next = otherThan(former);
-        ClientProcess.createTopic(
-                cluster.folder(), cluster.nameServer().address(), topic, 2, List.of(former.address()));
+        TestTopic.of(cluster, topic).create(2, List.of(former.address()));
         try (WireClient holder = client(former, "holder", topic);
                 WireClient puller = client(former, "puller", topic);
                 WireClient popper = client(former, "popper", topic);
@@ -106,9 +106,9 @@ class ConsumerContinuityIT extends ClusterScenario {
     @EnumSource
     void javaClientsContinueWithoutARouteRefresh(Change change) {
         Broker former = cluster.master();
-        try (Workload workload = Workload.startOrdinary(cluster, Integer.MAX_VALUE);
-                ClientProcess older = consumer("4.9.7", workload);
-                ClientProcess newest = consumer(Checkout.NEWEST_RELEASE, workload)) {
+        try (Load workload = Load.start(cluster, Client.producer(100, Integer.MAX_VALUE));
+                Load older = consumer("4.9.7", workload);
+                Load newest = consumer(Checkout.NEWEST_RELEASE, workload)) {
             awaitFlow(workload, List.of(older, newest));
             long struckMs = System.currentTimeMillis();
             strike(change, former, otherThan(former));
@@ -120,9 +120,9 @@ class ConsumerContinuityIT extends ClusterScenario {
             Report.line("%s: sends paused for %d ms; longest delay of a push consumer: %d ms with 4.9.7, %d ms with %s"
                     .formatted(
                             change,
-                            Send.longestSilenceMs(workload.sends(), struckMs),
-                            Receptions.parse(older.lines()).longestDelayMs(sent, struckMs),
-                            Receptions.parse(newest.lines()).longestDelayMs(sent, struckMs),
+                            workload.history().longestSilenceMs(struckMs),
+                            older.history().longestDelayMs(sent, struckMs),
+                            newest.history().longestDelayMs(sent, struckMs),
                             Checkout.NEWEST_RELEASE));
         }
         if (change == Change.STOP) {
@@ -130,24 +130,22 @@ class ConsumerContinuityIT extends ClusterScenario {
         }
     }
 
-    private ClientProcess consumer(String release, Workload workload) {
-        return ClientProcess.consumerWithFixedRoute(
-                release,
-                cluster.folder(),
-                cluster.nameServer().address(),
+    private Load consumer(String release, Load workload) {
+        return Load.start(
                 workload.topic(),
-                workload.topic() + "-" + release.replace('.', '-'));
+                Client.consumer(workload.topic().name() + "-" + release.replace('.', '-'), ConsumerKind.PUSH, 3_600_000)
+                        .ofRelease(release));
     }
 
     /** Returns the acknowledged sends, once the consumers have them all. */
-    private List<Send> awaitFlow(Workload workload, List<ClientProcess> consumers) {
+    private List<Send> awaitFlow(Load workload, List<Load> consumers) {
         workload.awaitMore(200);
-        List<Send> sent = workload.sends().stream().filter(Send::isAcknowledged).toList();
+        List<Send> sent = workload.history().acknowledged();
         List<String> keys = sent.stream().map(Send::key).toList();
         consumers.forEach(consumer -> cluster.await(
                 consumer.process().name() + " has all messages",
                 60,
-                () -> consumer.receivedAtMs().keySet().containsAll(keys)));
+                () -> consumer.history().receivedAtMs().keySet().containsAll(keys)));
         return sent;
     }
 

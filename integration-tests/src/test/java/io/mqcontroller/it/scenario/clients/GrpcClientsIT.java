@@ -9,9 +9,11 @@ import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.fault.Failover;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.fault.Report;
-import io.mqcontroller.it.grpc.GrpcApplication;
 import io.mqcontroller.it.grpc.GrpcCluster;
+import io.mqcontroller.it.grpc.TopicType;
+import io.mqcontroller.it.history.ConsumerKind;
 import io.mqcontroller.it.history.Send;
+import io.mqcontroller.it.load.Load;
 import io.mqcontroller.it.remoting.RemotingClient;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -41,7 +43,7 @@ class GrpcClientsIT {
     /** Evaluated at the end, so that one run shows all failures. */
     private final List<Executable> checks = new ArrayList<>();
 
-    private List<GrpcApplication> applications;
+    private List<Load> applications;
 
     @AfterEach
     void stop() {
@@ -93,8 +95,8 @@ class GrpcClientsIT {
         checks.add(() -> assertEquals(0, masterless, event + ": routes without a master"));
         grpc.awaitMoreSends(120);
         report(event, beganMs);
-        for (GrpcApplication application : applications) {
-            List<Send> failed = application.failedSince(beganMs);
+        for (Load application : applications) {
+            List<Send> failed = application.history().failedSince(beganMs);
             checks.add(() -> assertEquals(List.of(), failed, event + ": " + application));
         }
     }
@@ -124,15 +126,13 @@ class GrpcClientsIT {
     }
 
     private void awaitAllReceived() {
-        for (GrpcApplication application : applications) {
-            GrpcApplication.CONSUMERS.forEach(consumer -> grpc.awaitReceived(application, consumer));
-        }
+        applications.forEach(grpc::awaitReceived);
     }
 
     private void checkRepetitions() {
-        for (GrpcApplication application : applications) {
-            for (String consumer : GrpcApplication.CONSUMERS) {
-                int repeated = application.repeatsOf(consumer);
+        for (Load application : applications) {
+            for (ConsumerKind consumer : TopicType.NORMAL.consumers()) {
+                int repeated = application.history().seenBy(consumer).repeats();
                 String finding = "gRPC, %s: the %s consumer received %d messages again"
                         .formatted(application, consumer, repeated);
                 Report.line(finding);
@@ -142,13 +142,13 @@ class GrpcClientsIT {
     }
 
     private void report(String event, long sinceMs) {
-        for (GrpcApplication application : applications) {
+        for (Load application : applications) {
             Report.line("gRPC, %s, %s: sends paused for %d ms, %d failed"
                     .formatted(
                             application,
                             event,
-                            application.longestPauseMsSince(sinceMs),
-                            application.failedSince(sinceMs).size()));
+                            application.history().longestSilenceMs(sinceMs),
+                            application.history().failedSince(sinceMs).size()));
         }
     }
 }

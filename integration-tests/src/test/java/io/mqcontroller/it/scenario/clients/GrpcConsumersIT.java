@@ -1,21 +1,19 @@
 package io.mqcontroller.it.scenario.clients;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import io.mqcontroller.it.broker.BrokerKind;
+import io.mqcontroller.it.check.Rule;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.fault.Failover;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.fault.Report;
-import io.mqcontroller.it.grpc.GrpcApplication;
 import io.mqcontroller.it.grpc.GrpcCluster;
 import io.mqcontroller.it.grpc.TopicType;
-import io.mqcontroller.it.history.Receptions;
+import io.mqcontroller.it.history.ConsumerKind;
+import io.mqcontroller.it.history.History;
+import io.mqcontroller.it.load.Load;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -34,7 +32,7 @@ class GrpcConsumersIT {
                     .brokerKey("enableMultiDispatch", "true"),
             1);
     private final TestCluster cluster = grpc.cluster();
-    private final Map<TopicType, GrpcApplication> applications = new EnumMap<>(TopicType.class);
+    private final Map<TopicType, Load> applications = new EnumMap<>(TopicType.class);
 
     @AfterEach
     void stop() {
@@ -62,7 +60,7 @@ class GrpcConsumersIT {
         }
 
         applications.remove(TopicType.NORMAL);
-        applications.values().forEach(GrpcConsumersIT::checkOrder);
+        applications.values().forEach(application -> application.check(List.of(Rule.REORDERED)));
     }
 
     private void measure(String event, Runnable change) {
@@ -71,34 +69,22 @@ class GrpcConsumersIT {
         change.run();
         awaitAllReceived();
         applications.forEach((type, application) -> {
-            for (String consumer : type.consumers()) {
-                Receptions received = application.receptionsOf(consumer);
+            for (ConsumerKind consumer : type.consumers()) {
+                History received = application.history().seenBy(consumer);
                 Report.line("gRPC, %s, %s, %s consumer: sends paused for %d ms, longest delay %d ms, %d repeats so far"
                         .formatted(
                                 event,
                                 type,
                                 consumer,
-                                application.longestPauseMsSince(beganMs),
-                                received.longestDelayMs(application.sendsSince(0), beganMs),
-                                application.repeatsOf(consumer)));
+                                application.history().longestSilenceMs(beganMs),
+                                received.longestDelayMs(received.sends(), beganMs),
+                                received.repeats()));
             }
         });
     }
 
     private void awaitAllReceived() {
         grpc.awaitMoreSends(30);
-        applications.forEach(
-                (type, application) -> type.consumers().forEach(consumer -> grpc.awaitReceived(application, consumer)));
-    }
-
-    /** A failed send has no place in the order. */
-    private static void checkOrder(GrpcApplication application) {
-        application.receivedBy("push").stream()
-                .distinct()
-                .filter(Set.copyOf(application.acknowledgedSince(0))::contains)
-                .map(key -> Long.parseLong(key.substring(key.lastIndexOf('-') + 1)))
-                .collect(Collectors.groupingBy(number -> number % TopicType.SEQUENCES))
-                .values()
-                .forEach(numbers -> assertEquals(numbers.stream().sorted().toList(), numbers, application.toString()));
+        applications.values().forEach(grpc::awaitReceived);
     }
 }

@@ -7,13 +7,14 @@ import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.application.ReferenceCluster;
 import io.mqcontroller.it.application.ReferenceEvent;
 import io.mqcontroller.it.broker.Broker;
-import io.mqcontroller.it.delivery.DeliveryChecker;
-import io.mqcontroller.it.delivery.EventTable;
-import io.mqcontroller.it.delivery.EventWindow;
-import io.mqcontroller.it.delivery.MessageKind;
+import io.mqcontroller.it.check.Checker;
+import io.mqcontroller.it.check.EventTable;
+import io.mqcontroller.it.check.EventWindow;
+import io.mqcontroller.it.check.Rule;
 import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.fixtures.Judgement;
 import io.mqcontroller.it.fixtures.Judgement.Trial;
+import io.mqcontroller.it.history.MessageKind;
 import io.mqcontroller.it.history.Send;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +44,7 @@ class RecommendedClientIT {
                     .map(event -> Trial.run(runner, event))
                     .toList());
             EventWindow stall = runner.run("both slaves hang", () -> stall(cluster.slaves()));
-            DeliveryChecker checker = application.finish();
+            Checker checker = application.finish();
 
             Report.line("reference application, secured, recommended clients:\n"
                     + EventTable.of(checker.reports(runner.windows())) + trials);
@@ -60,7 +61,8 @@ class RecommendedClientIT {
                                     send.startMs() > trials.getFirst().window().struckMs())
                             .map(Send::toString)
                             .toList());
-            Judgement.conclude(trials, checker.violations(), application.sends(), application.deliveries());
+            Judgement.conclude(
+                    trials, checker.violations(Rule.DELIVERY), application.sends(), application.deliveries());
         }
     }
 

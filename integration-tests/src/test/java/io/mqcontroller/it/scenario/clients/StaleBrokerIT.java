@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
-import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.fixtures.WireClient;
+import io.mqcontroller.it.load.TestTopic;
 import io.mqcontroller.it.remoting.RemotingClient;
 import io.mqcontroller.it.remoting.RemotingFrame;
 import java.io.IOException;
@@ -60,8 +60,7 @@ class StaleBrokerIT {
         master = cluster.master();
         slave = cluster.brokers().get(1 - cluster.brokers().indexOf(master));
         // Not at the slave too: a copy of the master's table that is under way would remove it there for a second.
-        ClientProcess.createTopic(
-                cluster.folder(), cluster.nameServer().address(), TOPIC, 1, List.of(master.address()));
+        TestTopic.of(cluster, TOPIC).create(1, List.of(master.address()));
         Path topics = slave.store().resolve("config/topics.json");
         cluster.await(
                 "the slave has the topic", 60, () -> Files.readString(topics).contains('"' + TOPIC + '"'));

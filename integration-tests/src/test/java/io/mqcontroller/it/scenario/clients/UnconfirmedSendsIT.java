@@ -6,13 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
-import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.client.DriverLauncher;
 import io.mqcontroller.it.cluster.TestCluster;
-import io.mqcontroller.it.grpc.GrpcApplication;
 import io.mqcontroller.it.grpc.GrpcCluster;
 import io.mqcontroller.it.grpc.TopicType;
 import io.mqcontroller.it.history.Send;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
+import io.mqcontroller.it.load.TestTopic;
 import io.mqcontroller.it.process.ManagedProcess;
 import io.mqcontroller.it.remoting.RemotingClient;
 import io.mqcontroller.it.remoting.RemotingFrame;
@@ -37,13 +38,14 @@ class UnconfirmedSendsIT {
             TestCluster cluster = proxied.cluster();
             cluster.brokers().forEach(broker -> broker.use(BrokerKind.WITH_AGENT));
             proxied.start();
-            GrpcApplication grpc = proxied.startJavaApplication(TopicType.NORMAL);
+            Load grpc = proxied.startJavaApplication(TopicType.NORMAL);
             proxied.awaitMoreSends(1);
             try (ManagedProcess direct = new DriverLauncher(
                                     cluster.folder(), cluster.nameServer().address(), List.of())
                             .start("kinds", "grpc-1", List.of());
-                    ClientProcess remoting = ClientProcess.ordinaryProducer(
-                            cluster.folder(), proxied.remotingEndpoint(), "grpc-1", "remoting", 2, 1_000)) {
+                    Load remoting = Load.start(
+                            TestTopic.of(cluster.folder(), proxied.remotingEndpoint(), "grpc-1"),
+                            Client.producer(2, 1_000).with("keys", "remoting"))) {
                 cluster.await(
                         "the proxy serves a remoting client",
                         60,
@@ -65,7 +67,7 @@ class UnconfirmedSendsIT {
                 cluster.await(
                         "the gRPC client gets an error",
                         60,
-                        () -> !grpc.failedSince(frozenMs).isEmpty());
+                        () -> !grpc.history().failedSince(frozenMs).isEmpty());
 
                 slave.process().thaw();
                 cluster.await(

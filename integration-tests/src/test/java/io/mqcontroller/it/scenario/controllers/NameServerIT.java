@@ -10,7 +10,7 @@ import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.fixtures.BrokerFailover;
-import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.load.Load;
 import io.mqcontroller.it.process.ManagedProcess;
 import io.mqcontroller.it.process.Patience;
 import io.mqcontroller.it.process.Ports;
@@ -52,7 +52,7 @@ class NameServerIT {
             nodes.get(0).process().kill();
             nodes.get(1).process().kill();
             // A producer that starts now gets its routes from the name server that is left.
-            try (Workload workload = Workload.start(cluster)) {
+            try (Load workload = Load.start(cluster)) {
                 workload.awaitMore(100);
                 cluster.controllers().startAll();
                 cluster.await("a restarted name server is ready", 90, nodes.get(0)::isReady);

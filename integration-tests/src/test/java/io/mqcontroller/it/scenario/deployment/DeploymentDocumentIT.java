@@ -4,10 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
-import io.mqcontroller.it.check.NothingAcknowledgedIsLost;
-import io.mqcontroller.it.client.ClientProcess;
+import io.mqcontroller.it.check.Checker;
+import io.mqcontroller.it.history.History;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.history.Stored;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
+import io.mqcontroller.it.load.TestTopic;
 import io.mqcontroller.it.operator.Prometheus;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.scenario.deployment.Deployment.Layout;
@@ -100,9 +103,9 @@ class DeploymentDocumentIT {
             site.await("the slave has started", slave::hasBooted);
             createTopic(site);
             List<Send> sends = new ArrayList<>();
-            try (ClientProcess producer = producer(site, "before")) {
+            try (Load producer = producer(site, "before")) {
                 awaitMore(site, producer);
-                producer.finish();
+                producer.stop();
                 sends.addAll(producer.sends());
             }
 
@@ -131,33 +134,32 @@ class DeploymentDocumentIT {
     }
 
     private static List<Send> sendThroughFailover(Deployment site, Broker master) {
-        try (ClientProcess producer = producer(site, "after")) {
+        try (Load producer = producer(site, "after")) {
             awaitMore(site, producer);
             master.process().kill();
             site.awaitMaster(
                     "the slave is elected", view -> !view.isMaster(master.id().orElseThrow()));
             awaitMore(site, producer);
-            producer.finish();
+            producer.stop();
             return producer.sends();
         }
     }
 
-    private static ClientProcess producer(Deployment site, String keyPrefix) {
-        return ClientProcess.ordinaryProducer(site.folder(), site.nameServers(), TOPIC, keyPrefix, 50, 1_000);
+    private static Load producer(Deployment site, String keyPrefix) {
+        return Load.start(
+                TestTopic.of(site.folder(), site.nameServers(), TOPIC),
+                Client.producer(50, 1_000).with("keys", keyPrefix));
     }
 
-    private static void awaitMore(Deployment site, ClientProcess producer) {
-        long enough = acknowledged(producer) + 50;
-        site.await("more messages are acknowledged", () -> acknowledged(producer) >= enough);
-    }
-
-    private static long acknowledged(ClientProcess producer) {
-        return producer.sends().stream().filter(Send::isAcknowledged).count();
+    private static void awaitMore(Deployment site, Load producer) {
+        int enough = producer.acknowledged() + 50;
+        site.await("more messages are acknowledged", () -> producer.acknowledged() >= enough);
     }
 
     private static void assertNothingLost(Deployment site, List<Send> sends) {
-        List<Stored> stored = Stored.parse(ClientProcess.read(site.folder(), site.nameServers(), TOPIC));
-        assertEquals(List.of(), NothingAcknowledgedIsLost.lost(sends, stored));
+        List<Stored> stored =
+                TestTopic.of(site.folder(), site.nameServers(), TOPIC).read();
+        assertEquals(List.of(), new Checker(new History().addSends(sends).setTopics(List.of(stored))).lost());
     }
 
     /** Repeats a command until it prints what is expected, because a broker that has just started may respond too late for it. */

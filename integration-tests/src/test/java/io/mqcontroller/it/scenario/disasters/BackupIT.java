@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
-import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.fixtures.TemporaryRejections;
 import io.mqcontroller.it.fixtures.UpgradeScenario;
 import io.mqcontroller.it.history.Stored;
-import io.mqcontroller.it.load.Traffic;
+import io.mqcontroller.it.load.Load;
+import io.mqcontroller.it.load.TestTopic;
 import io.mqcontroller.it.operator.AdminTool;
 import io.mqcontroller.it.process.Folders;
 import java.io.IOException;
@@ -31,11 +31,11 @@ class BackupIT extends UpgradeScenario {
         createTopic("orders", one, two);
         AdminTool admin = new AdminTool(VERSION, folder, nameServer.address());
         Set<String> before;
-        try (Traffic traffic = new Traffic(folder, nameServer.address(), "orders")) {
+        try (Load traffic = startTraffic(nameServer.address())) {
             await("messages flow", () -> traffic.acknowledged() > 500);
             traffic.stopSending();
             // The difference is 0 too while the group has no offsets yet.
-            await("all is consumed", () -> traffic.missing().isEmpty());
+            await("all is consumed", () -> traffic.checker().lost().isEmpty());
             await(
                     "all is consumed, and the broker knows it",
                     () -> admin.run("consumerProgress", "-g", "reader-of-orders")
@@ -82,7 +82,7 @@ class BackupIT extends UpgradeScenario {
     }
 
     private Set<String> storedKeys() {
-        return Stored.parse(ClientProcess.read(folder, nameServer.address(), "orders")).stream()
+        return TestTopic.of(folder, nameServer.address(), "orders").read().stream()
                 .map(Stored::key)
                 .collect(Collectors.toSet());
     }

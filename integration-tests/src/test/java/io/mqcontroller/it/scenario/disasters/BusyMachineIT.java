@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.fault.Report;
-import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.load.Load;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
@@ -43,8 +43,8 @@ class BusyMachineIT {
             }
             List<Watched> groups = List.of(new Watched(allAck), new Watched(lease));
             for (int left = MINUTES; left > 0; left -= MINUTES_OF_A_ROUND) {
-                try (Workload one = Workload.start(allAck);
-                        Workload other = Workload.start(lease)) {
+                try (Load one = Load.start(allAck);
+                        Load other = Load.start(lease)) {
                     watch(groups, Math.min(left, MINUTES_OF_A_ROUND));
                     one.finishAndCheck();
                     other.finishAndCheck();

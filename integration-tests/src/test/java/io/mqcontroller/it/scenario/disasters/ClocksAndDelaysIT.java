@@ -6,14 +6,14 @@ import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.application.ShortTimers;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.ControllerNode;
-import io.mqcontroller.it.delivery.MessageKind;
 import io.mqcontroller.it.fault.DelayLine;
 import io.mqcontroller.it.fault.Failover;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.fault.Network;
 import io.mqcontroller.it.fault.WallClocks;
 import io.mqcontroller.it.fixtures.AgentFailover;
-import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.history.MessageKind;
+import io.mqcontroller.it.load.Load;
 import io.mqcontroller.it.process.Host;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ class ClocksAndDelaysIT {
                 WallClocks clocks = new WallClocks();
                 TestCluster cluster =
                         builder.placement(clocks.on(network.hostForEach())).start();
-                Workload workload = Workload.start(cluster)) {
+                Load workload = Load.start(cluster)) {
             Roles before = Roles.in(cluster);
             for (Host host : leaderAndBrokers(cluster)) {
                 for (Duration offset : List.of(Duration.ofHours(1), Duration.ofDays(-1), Duration.ZERO)) {
@@ -83,7 +83,7 @@ class ClocksAndDelaysIT {
     void latePacketsCauseNoElection() {
         try (Network network = Network.open();
                 TestCluster cluster = builder.placement(network.hostForEach()).start();
-                Workload workload = Workload.start(cluster)) {
+                Load workload = Load.start(cluster)) {
             Roles before = Roles.in(cluster);
             for (Host host : leaderAndBrokers(cluster)) {
                 DelayLine line = network.delay(host, 60, 40);

@@ -8,14 +8,14 @@ import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.application.ReferenceCluster;
 import io.mqcontroller.it.application.ShortTimers;
 import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.check.Rule;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.ControllerCluster;
 import io.mqcontroller.it.controller.ControllerNode;
-import io.mqcontroller.it.delivery.Check;
-import io.mqcontroller.it.delivery.MessageKind;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.fault.Network;
 import io.mqcontroller.it.fault.Report;
+import io.mqcontroller.it.history.MessageKind;
 import io.mqcontroller.it.process.Host;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -59,7 +59,7 @@ class DisasterRecoveryIT {
             application.awaitFlow();
             assertFalse(drill.hasOpenLoss(), "the resend has closed the loss");
             // Resent messages are out of order.
-            assertEquals(List.of(), application.finish().violations(Check.LOST, Check.PHANTOM));
+            assertEquals(List.of(), application.finish().violations(Rule.LOST, Rule.PHANTOM));
         }
     }
 

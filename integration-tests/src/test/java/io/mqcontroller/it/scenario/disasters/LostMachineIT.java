@@ -3,14 +3,14 @@ package io.mqcontroller.it.scenario.disasters;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mqcontroller.it.application.ReferenceApplication;
+import io.mqcontroller.it.check.Checker;
+import io.mqcontroller.it.check.EventTable;
+import io.mqcontroller.it.check.EventWindow;
+import io.mqcontroller.it.check.Rule;
 import io.mqcontroller.it.cluster.TestCluster;
-import io.mqcontroller.it.delivery.Check;
-import io.mqcontroller.it.delivery.DeliveryChecker;
-import io.mqcontroller.it.delivery.EventTable;
-import io.mqcontroller.it.delivery.EventWindow;
-import io.mqcontroller.it.delivery.MessageKind;
 import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.fixtures.NetworkScenario;
+import io.mqcontroller.it.history.MessageKind;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
@@ -47,11 +47,11 @@ class LostMachineIT extends NetworkScenario {
             application.awaitAcknowledged(MessageKind.REQUEST, 2);
             EventWindow window = new EventWindow("machine-lost", beginMs, struckMs, System.currentTimeMillis());
 
-            DeliveryChecker checker = application.finish();
+            Checker checker = application.finish();
             Report.line("virtual IP, a heartbeat every " + heartbeatMs + " ms:\n"
                     + EventTable.of(checker.reports(List.of(window))));
             assertEquals(
-                    List.of(), checker.violations(Check.LOST, Check.REORDERED, Check.HELD_CONCURRENTLY, Check.PHANTOM));
+                    List.of(), checker.violations(Rule.LOST, Rule.REORDERED, Rule.HELD_CONCURRENTLY, Rule.PHANTOM));
         }
     }
 }

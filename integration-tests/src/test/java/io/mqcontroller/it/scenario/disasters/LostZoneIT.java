@@ -6,15 +6,15 @@ import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.application.ReferenceCluster;
 import io.mqcontroller.it.application.ShortTimers;
 import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.check.Checker;
+import io.mqcontroller.it.check.EventTable;
+import io.mqcontroller.it.check.EventWindow;
+import io.mqcontroller.it.check.Rule;
 import io.mqcontroller.it.cluster.TestCluster;
-import io.mqcontroller.it.delivery.Check;
-import io.mqcontroller.it.delivery.DeliveryChecker;
-import io.mqcontroller.it.delivery.EventTable;
-import io.mqcontroller.it.delivery.EventWindow;
-import io.mqcontroller.it.delivery.MessageKind;
 import io.mqcontroller.it.fault.Network;
 import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.fixtures.ApplicationClient;
+import io.mqcontroller.it.history.MessageKind;
 import io.mqcontroller.it.process.Host;
 import java.time.Instant;
 import java.util.HashMap;
@@ -74,10 +74,10 @@ class LostZoneIT {
             servers.awaitAllInSync();
             awaitSurvivesLostZone(cluster);
             application.awaitFlow();
-            DeliveryChecker checker = application.finish();
+            Checker checker = application.finish();
             Report.line(EventTable.of(checker.reports(List.of(window))) + cluster.mqctl("events"));
             assertEquals(
-                    List.of(), checker.violations(Check.LOST, Check.REORDERED, Check.HELD_CONCURRENTLY, Check.PHANTOM));
+                    List.of(), checker.violations(Rule.LOST, Rule.REORDERED, Rule.HELD_CONCURRENTLY, Rule.PHANTOM));
             cluster.mqctl("group", "check", servers.groupName(), "--wait=1m");
         }
     }

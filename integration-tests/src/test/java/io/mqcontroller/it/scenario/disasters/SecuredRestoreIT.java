@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.application.ReferenceCluster;
 import io.mqcontroller.it.application.ShortTimers;
+import io.mqcontroller.it.check.Rule;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.ControllerCluster;
 import io.mqcontroller.it.controller.ControllerNode;
-import io.mqcontroller.it.delivery.Check;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -72,7 +72,7 @@ class SecuredRestoreIT {
             assertTrue(
                     cluster.mqctl("snapshot", "save", "later").contains("it/restored"),
                     "the next restore needs another token");
-            assertEquals(List.of(), application.finish().violations(Check.LOST, Check.REORDERED, Check.PHANTOM));
+            assertEquals(List.of(), application.finish().violations(Rule.LOST, Rule.REORDERED, Rule.PHANTOM));
         }
     }
 }

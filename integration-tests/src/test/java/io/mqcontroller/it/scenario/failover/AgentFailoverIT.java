@@ -11,8 +11,8 @@ import io.mqcontroller.it.fixtures.AgentFailover;
 import io.mqcontroller.it.fixtures.ClusterScenario;
 import io.mqcontroller.it.fixtures.SwitchOver;
 import io.mqcontroller.it.history.Send;
-import io.mqcontroller.it.load.DirectLoad;
-import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.MethodOrderer;
@@ -60,7 +60,7 @@ class AgentFailoverIT extends ClusterScenario {
     @Order(5)
     void withoutControllersNoSendFailsAndNothingIsSwitched() {
         GroupView before = cluster.awaitAllInSync();
-        try (Workload workload = Workload.start(cluster)) {
+        try (Load workload = Load.start(cluster)) {
             cluster.controllers().killAll();
             long goneAtMs = System.currentTimeMillis();
             // At most 100 a second, so this outlasts three leases.
@@ -87,7 +87,7 @@ class AgentFailoverIT extends ClusterScenario {
                 .filter(id -> !before.isMaster(id))
                 .findFirst()
                 .orElseThrow();
-        try (Workload workload = Workload.start(cluster)) {
+        try (Load workload = Load.start(cluster)) {
             cluster.controllers().killAll();
             workload.awaitMore(50);
             cluster.broker(before.master().orElseThrow()).process().kill();
@@ -108,7 +108,7 @@ class AgentFailoverIT extends ClusterScenario {
                 .filter(id -> !before.isMaster(id))
                 .findFirst()
                 .orElseThrow();
-        try (DirectLoad load = DirectLoad.start(cluster)) {
+        try (Load load = Load.start(cluster, Client.patientDirect())) {
             cluster.controllers().killAll();
             cluster.broker(slave).process().kill();
             long aloneAtMs = System.currentTimeMillis();
@@ -125,7 +125,7 @@ class AgentFailoverIT extends ClusterScenario {
                     view -> !view.inSync().contains(slave));
             load.awaitMore(50);
             cluster.heal();
-            assertEquals(List.of(), load.lost(load.finish()));
+            load.finishAndCheck();
         }
     }
 

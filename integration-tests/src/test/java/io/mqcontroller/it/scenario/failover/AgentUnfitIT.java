@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
+import io.mqcontroller.it.check.Rule;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.ControllerClient;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fault.SmallDisk;
 import io.mqcontroller.it.fixtures.NetworkScenario;
-import io.mqcontroller.it.load.TwoSides;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +62,7 @@ class AgentUnfitIT extends NetworkScenario {
         Broker second = other(first);
         addOdd();
         long oddId = odd.id().orElseThrow();
-        try (TwoSides sides = TwoSides.watch(cluster)) {
+        try (Load sides = Load.start(cluster, Client.direct())) {
             // Only now: a slave without access to its master gets no topic.
             List.of(first, second).forEach(broker -> network.silence(broker.port(), odd.host()));
             awaitSaysUnfit("its topic and subscription tables are behind: it cannot reach the master");
@@ -94,7 +96,7 @@ class AgentUnfitIT extends NetworkScenario {
             addOdd();
         }
         makeOddMaster();
-        try (TwoSides sides = TwoSides.watch(cluster)) {
+        try (Load sides = Load.start(cluster, Client.direct())) {
             long fullAtMs = System.currentTimeMillis();
             disk.fill();
             GroupView elected = cluster.awaitGroup(
@@ -114,7 +116,8 @@ class AgentUnfitIT extends NetworkScenario {
             sides.checkHandover(odd, successor);
             sides.report(
                     "agents, all in sync, disk of the master full",
-                    "another one elected after " + sides.electedAfterMs(fullAtMs, odd) + " ms, nothing lost");
+                    "another one elected after "
+                            + sides.history().electedAfterMs(fullAtMs, odd.id().orElseThrow()) + " ms, nothing lost");
         }
     }
 
@@ -164,9 +167,9 @@ class AgentUnfitIT extends NetworkScenario {
         cluster.await("it says: " + reason, 30, () -> odd.hasLogged(reason));
     }
 
-    private static void check(TwoSides sides) {
-        sides.finish();
-        sides.checkTurns();
-        sides.checkNothingLost();
+    private static void check(Load sides) {
+        sides.stopSending();
+        sides.check(Rule.SPLIT_BRAIN);
+        sides.finishAndCheck();
     }
 }

@@ -10,7 +10,7 @@ import io.mqcontroller.it.controller.ControllerClient;
 import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fixtures.ClusterScenario;
-import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.load.Load;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ class ControllerOutageIT extends ClusterScenario {
     @Test
     void lossOfAnyOneControllerIsHarmless() {
         GroupView before = cluster.awaitAllInSync();
-        try (Workload workload = Workload.start(cluster)) {
+        try (Load workload = Load.start(cluster)) {
             for (ControllerNode node : cluster.controllers().nodes()) {
                 node.process().kill();
                 GroupView during = cluster.awaitAllInSync();
@@ -49,7 +49,7 @@ class ControllerOutageIT extends ClusterScenario {
                 .filter(id -> !before.isMaster(id))
                 .findFirst()
                 .orElseThrow();
-        try (Workload workload = Workload.start(cluster)) {
+        try (Load workload = Load.start(cluster)) {
             others.forEach(node -> node.process().kill());
             cluster.await("the last controller does not claim to lead", 60, () -> !leader.saysItLeads());
             workload.awaitMore(50);
@@ -73,7 +73,7 @@ class ControllerOutageIT extends ClusterScenario {
     @Test
     void allControllersKilledUnderLoadComeBackWithTheSameEpochsIdsAndSets() {
         GroupView before = cluster.awaitAllInSync();
-        try (Workload workload = Workload.start(cluster)) {
+        try (Load workload = Load.start(cluster)) {
             cluster.controllers().killAll();
             workload.awaitMore(50);
             cluster.controllers().startAll();
@@ -89,7 +89,7 @@ class ControllerOutageIT extends ClusterScenario {
     @Test
     void controllersThatLostAllTheyKnewTakeTheRunningGroupBack() {
         GroupView before = cluster.awaitAllInSync();
-        try (Workload workload = Workload.start(cluster)) {
+        try (Load workload = Load.start(cluster)) {
             cluster.controllers().killAll();
             cluster.controllers().nodes().forEach(ControllerNode::wipe);
             cluster.controllers().startAll();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.check.Rule;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.ControllerClient;
 import io.mqcontroller.it.controller.GroupView;
@@ -11,7 +12,8 @@ import io.mqcontroller.it.fault.Failover;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.fixtures.ClusterScenario;
 import io.mqcontroller.it.history.Send;
-import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -25,6 +27,10 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("exclusive")
 class DemotionIT extends ClusterScenario {
+    /** Waits for no response. Its timeout is longer than the master is frozen, so the sends that wait there still count when it wakes. */
+    private static final Client PRESSING =
+            Client.singleAttempt(500, 30_000).with("async", true).with("connections", 4);
+
     DemotionIT() {
         super(TestCluster.of("demotion")
                 .brokerKey("allAckInSyncStateSet", "true")
@@ -33,7 +39,7 @@ class DemotionIT extends ClusterScenario {
 
     @Test
     void frozenMasterThatWakesInTheMomentOfTheElectionLosesOnlyWhatItAcknowledgesBeforeItKnows() {
-        try (Workload workload = Workload.startPressing(cluster)) {
+        try (Load workload = Load.start(cluster, PRESSING)) {
             Failover failover = new Failover(cluster, Fault.FROZEN);
             failover.strike(() -> {});
             GroupView elected = failover.awaitElection(60);
@@ -42,7 +48,11 @@ class DemotionIT extends ClusterScenario {
             long slaveAtMs = System.currentTimeMillis();
             assertEquals(elected.masterEpoch(), back.masterEpoch(), "nobody else was elected");
             workload.awaitMore(20);
-            assertLostOnlyBetween(wokenAtMs, slaveAtMs, workload.finishAndFindLost());
+            assertLostOnlyBetween(
+                    wokenAtMs,
+                    slaveAtMs,
+                    workload.finishAndCheck(Rule.REJECTED_AND_STORED, Rule.WRONG_OFFSET)
+                            .lost());
         }
     }
 
@@ -53,7 +63,7 @@ class DemotionIT extends ClusterScenario {
                 .filter(id -> !before.isMaster(id))
                 .findFirst()
                 .orElseThrow();
-        try (Workload workload = Workload.startPressing(cluster);
+        try (Load workload = Load.start(cluster, PRESSING);
                 ControllerClient operator = cluster.controllers().connectToLeader()) {
             long switchedAtMs = System.currentTimeMillis();
             int code = operator.elect(Broker.CLUSTER, TestCluster.GROUP, slave, true)
@@ -63,7 +73,11 @@ class DemotionIT extends ClusterScenario {
             long slaveAtMs = System.currentTimeMillis();
             assertTrue(back.isMaster(slave), back.toString());
             workload.awaitMore(20);
-            assertLostOnlyBetween(switchedAtMs, slaveAtMs, workload.finishAndFindLost());
+            assertLostOnlyBetween(
+                    switchedAtMs,
+                    slaveAtMs,
+                    workload.finishAndCheck(Rule.REJECTED_AND_STORED, Rule.WRONG_OFFSET)
+                            .lost());
         }
     }
 

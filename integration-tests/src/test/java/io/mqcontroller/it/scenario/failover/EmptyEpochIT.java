@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.CommitLog;
-import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fixtures.AgentFailover;
 import io.mqcontroller.it.fixtures.ClusterScenario;
-import io.mqcontroller.it.history.Send;
-import io.mqcontroller.it.load.DirectLoad;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
+import io.mqcontroller.it.load.TestTopic;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
@@ -35,8 +35,8 @@ class EmptyEpochIT extends ClusterScenario {
      */
     @Test
     void whatOnlyTheDeadMasterHeldIsCutOffWhenItIsBack() {
-        try (DirectLoad load = DirectLoad.start(cluster)) {
-            load.finish();
+        try (Load load = Load.start(cluster, Client.patientDirect())) {
+            load.stopSending();
         }
         GroupView first = cluster.awaitAllInSync();
         cluster.master().process().kill();
@@ -53,7 +53,7 @@ class EmptyEpochIT extends ClusterScenario {
                 .findFirst()
                 .orElseThrow();
         List<String> addresses = List.of(master.address(), slave.address());
-        ClientProcess.createTopic(cluster.folder(), cluster.nameServer().address(), "tail", 4, addresses);
+        TestTopic.of(cluster, "tail").create(4, addresses);
         long epochStart = master.commitLog().end();
         String epoch = before.masterEpoch() + "-" + epochStart;
         cluster.await(
@@ -61,7 +61,8 @@ class EmptyEpochIT extends ClusterScenario {
                 30,
                 () -> master.lastEpoch().equals(epoch) && slave.lastEpoch().equals(epoch));
         slave.process().freeze();
-        try (ClientProcess client = ClientProcess.direct(cluster.folder(), "tail", 100, 10_000, 0, addresses)) {
+        try (Load client = Load.start(
+                TestTopic.of(cluster, "tail"), Client.direct(100, 10_000).to(addresses))) {
             cluster.await(
                     "the master holds what the slave does not",
                     30,
@@ -76,14 +77,9 @@ class EmptyEpochIT extends ClusterScenario {
                     view -> view.masterEpoch() > before.masterEpoch()
                             && view.master().isPresent()
                             && !view.isMaster(before.master().orElseThrow()));
-            cluster.await(
-                    "it acknowledges",
-                    30,
-                    () -> Send.parse(client.lines()).stream()
-                            .anyMatch(send ->
-                                    send.isAcknowledged() && send.detail().startsWith(slave.address())));
+            cluster.await("it acknowledges", 30, () -> client.acknowledgedSince(slave, 0) > 0);
             cluster.heal();
-            client.finish();
+            client.stop();
         }
         CommitLog old = master.commitLog();
         CommitLog successor = slave.commitLog();

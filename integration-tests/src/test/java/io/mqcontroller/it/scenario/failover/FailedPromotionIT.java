@@ -10,7 +10,8 @@ import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.fixtures.ClusterScenario;
 import io.mqcontroller.it.history.Send;
-import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.process.Ports;
 import java.io.IOException;
@@ -45,7 +46,7 @@ class FailedPromotionIT extends ClusterScenario {
         slave.start();
         long epoch = cluster.awaitAllInSync().masterEpoch();
 
-        try (Workload workload = Workload.startOrdinary(cluster, 2_000)) {
+        try (Load workload = Load.start(cluster, Client.producer(100, 2_000))) {
             long beganMs = System.currentTimeMillis();
             OperatorCommand.Result failed;
             PromotionFault fault = new PromotionFault(debugPort);
@@ -61,7 +62,7 @@ class FailedPromotionIT extends ClusterScenario {
             assertEquals(epoch + 2, cluster.awaitAllInSync().masterEpoch());
             assertEquals(master, cluster.master());
             Report.line("agents, lease, failed promotion: writes paused for "
-                    + Send.longestSilenceMs(workload.sends(), beganMs) + " ms, "
+                    + workload.history().longestSilenceMs(beganMs) + " ms, "
                     + Send.failed(workload.sends()).size() + " sends failed");
 
             String group = mqctl.run("group", "describe", TestCluster.GROUP).output();

@@ -3,17 +3,15 @@ package io.mqcontroller.it.scenario.failover;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.fixtures.BrokerFailover;
 import io.mqcontroller.it.fixtures.ClusterScenario;
-import io.mqcontroller.it.history.Send;
-import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -38,17 +36,12 @@ class FailoverIT extends ClusterScenario {
         assertEquals(Set.of(1L, 2L), view.inSync());
         assertTrue(view.masterEpoch() >= 1, view.toString());
 
-        try (Workload workload = Workload.start(cluster);
-                ClientProcess consumer = ClientProcess.consumer(
-                        cluster.folder(), cluster.nameServer().address(), workload.topic(), "flow")) {
+        try (Load workload = Load.start(cluster);
+                Load consumer = Load.start(workload.topic(), Client.consumer("flow"))) {
             cluster.await("the consumer has what was acknowledged", 60, () -> {
-                Set<String> received = consumer.lines().stream()
-                        .filter(line -> line.startsWith("RECV "))
-                        .map(line -> line.split(" ")[2])
-                        .collect(Collectors.toSet());
+                Set<String> received = consumer.history().receivedAtMs().keySet();
                 return received.size() > 100
-                        && workload.sends().stream()
-                                .filter(Send::isAcknowledged)
+                        && workload.history().acknowledged().stream()
                                 .limit(100)
                                 .allMatch(send -> received.contains(send.key()));
             });
@@ -88,7 +81,7 @@ class FailoverIT extends ClusterScenario {
                 .filter(id -> !before.isMaster(id))
                 .findFirst()
                 .orElseThrow();
-        try (Workload workload = Workload.start(cluster)) {
+        try (Load workload = Load.start(cluster)) {
             cluster.broker(slave).process().freeze();
             GroupView shrunk = cluster.awaitGroup(
                     "the slave has left the SyncStateSet",

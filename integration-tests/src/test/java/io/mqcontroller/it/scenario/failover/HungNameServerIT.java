@@ -1,7 +1,7 @@
 package io.mqcontroller.it.scenario.failover;
 
 import io.mqcontroller.it.cluster.TestCluster;
-import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.load.Load;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -27,7 +27,7 @@ class HungNameServerIT {
                     + cluster.nameServer().address();
             cluster.brokers().forEach(broker -> broker.configure("namesrvAddr", nameServers));
             cluster.heal();
-            try (Workload workload = Workload.start(cluster)) {
+            try (Load workload = Load.start(cluster)) {
                 // With its companion, which would forward the producer without a new route.
                 cluster.master().processes().forEach(ProcessHandle::destroyForcibly);
                 workload.awaitMore(100);

@@ -8,7 +8,7 @@ import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.fixtures.BrokerFailover;
-import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.load.Load;
 import io.mqcontroller.it.process.Checkout;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +29,7 @@ class MixedGroupIT {
     @Test
     void aGroupMovesToTheAgentAndBackBrokerByBrokerWithoutLosingAnything() {
         try (TestCluster cluster = mixed(Checkout.NEWEST_RELEASE, 0);
-                Workload workload = Workload.start(cluster)) {
+                Load workload = Load.start(cluster)) {
             GroupView before = cluster.awaitAllInSync();
             for (BrokerKind kind : new BrokerKind[] {BrokerKind.WITH_AGENT, BrokerKind.UNMODIFIED}) {
                 for (Broker broker : cluster.brokers()) {

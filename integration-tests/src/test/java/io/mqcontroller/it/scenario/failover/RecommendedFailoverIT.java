@@ -2,12 +2,13 @@ package io.mqcontroller.it.scenario.failover;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mqcontroller.it.check.Rule;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fault.Failover;
 import io.mqcontroller.it.fault.Fault;
-import io.mqcontroller.it.history.Send;
-import io.mqcontroller.it.load.DirectLoad;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
@@ -24,17 +25,17 @@ class RecommendedFailoverIT {
                         .longTimeouts()
                         .controllers(1)
                         .start();
-                DirectLoad load = DirectLoad.start(cluster)) {
+                Load load = Load.start(cluster, Client.patientDirect())) {
             Failover failover = new Failover(cluster, Fault.KILLED);
 
             failover.strike(() -> {});
 
             GroupView elected = failover.awaitElection(60);
             load.awaitAcknowledgedBy(cluster.broker(elected.master().orElseThrow()), failover.struckAtMs());
-            List<Send> sends = load.finish();
+            load.stopSending();
             assertEquals(failover.before().masterEpoch() + 1, elected.masterEpoch());
-            assertEquals(List.of(), load.overlaps(sends));
-            assertEquals(List.of(), load.lost(sends), cluster::describe);
+            load.check(List.of(Rule.STALE_MASTER));
+            load.finishAndCheck();
         }
     }
 }

@@ -8,7 +8,8 @@ import io.mqcontroller.it.application.ReferenceCluster;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.fault.Fault;
-import io.mqcontroller.it.load.DirectLoad;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -36,7 +37,7 @@ class RoleChangeLogsIT {
     void aPlannedRoleChangeLogsNoWarningAndAFailoverOneForItsCause() {
         try (ReferenceCluster cluster = ReferenceCluster.startUnsecured(
                         ReferenceCluster.recommended().longTimeouts().controllers(1));
-                DirectLoad load = DirectLoad.start(cluster.servers())) {
+                Load load = Load.start(cluster.servers(), Client.patientDirect())) {
             TestCluster servers = cluster.servers();
 
             assertEquals(List.of(), warningsOf(servers, load, () -> {
@@ -110,7 +111,7 @@ class RoleChangeLogsIT {
         return broker.logLines().stream().filter(line -> line.contains(text)).count();
     }
 
-    private static List<String> warningsOf(TestCluster servers, DirectLoad load, Runnable roleChange) {
+    private static List<String> warningsOf(TestCluster servers, Load load, Runnable roleChange) {
         List<String> before = warnings(servers);
         roleChange.run();
         load.awaitAcknowledgedBy(servers.master(), System.currentTimeMillis());

@@ -10,7 +10,7 @@ import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.fixtures.BrokerFailover;
 import io.mqcontroller.it.fixtures.ClusterScenario;
-import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.load.Load;
 import java.io.IOException;
 import java.util.Set;
 import org.junit.jupiter.api.MethodOrderer;
@@ -35,7 +35,7 @@ class SingleControllerIT extends ClusterScenario {
     @Order(2)
     void deathOfTheControllerLeavesTheGroupRunning() {
         GroupView before = cluster.awaitAllInSync();
-        try (Workload workload = Workload.start(cluster)) {
+        try (Load workload = Load.start(cluster)) {
             cluster.controllers().killAll();
             workload.awaitMore(100);
             cluster.controllers().startAll();
@@ -56,7 +56,7 @@ class SingleControllerIT extends ClusterScenario {
                 .filter(id -> !before.isMaster(id))
                 .findFirst()
                 .orElseThrow();
-        try (Workload workload = Workload.start(cluster)) {
+        try (Load workload = Load.start(cluster)) {
             cluster.broker(slave).process().kill();
             cluster.awaitGroup(
                     "the dead slave has left the SyncStateSet",

@@ -3,11 +3,14 @@ package io.mqcontroller.it.scenario.features;
 import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.application.ShortTimers;
 import io.mqcontroller.it.broker.Broker;
-import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.cluster.TestCluster;
-import io.mqcontroller.it.delivery.MessageKind;
 import io.mqcontroller.it.fixtures.AgentFailover;
 import io.mqcontroller.it.fixtures.NetworkScenario;
+import io.mqcontroller.it.history.ConsumerKind;
+import io.mqcontroller.it.history.MessageKind;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
+import io.mqcontroller.it.load.TestTopic;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,12 +91,10 @@ class LaterMessagesIT extends NetworkScenario {
 
     /** A master that ends wants to write down what was popped. */
     private void popSome() {
-        try (ClientProcess consumer = ClientProcess.consumer(
-                cluster.folder(), cluster.nameServer().address(), "later" + topics, "latecomer", "pop")) {
+        try (Load consumer = Load.start(
+                TestTopic.of(cluster, "later" + topics), Client.consumer("latecomer", ConsumerKind.POP, 500))) {
             cluster.await(
-                    "something is popped",
-                    60,
-                    () -> consumer.lines().stream().anyMatch(line -> line.startsWith("RECV ")));
+                    "something is popped", 60, () -> !consumer.deliveries().isEmpty());
         }
     }
 

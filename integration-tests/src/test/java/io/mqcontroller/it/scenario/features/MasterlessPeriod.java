@@ -3,10 +3,10 @@ package io.mqcontroller.it.scenario.features;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mqcontroller.it.broker.Broker;
-import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.fixtures.WireClient;
+import io.mqcontroller.it.load.TestTopic;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.remoting.RemotingClient;
 import java.io.IOException;
@@ -29,8 +29,7 @@ final class MasterlessPeriod {
 
     static void run(TestCluster cluster) throws IOException, InterruptedException {
         Broker master = cluster.master();
-        ClientProcess.createTopic(
-                cluster.folder(), cluster.nameServer().address(), TOPIC, 2, List.of(master.address()));
+        TestTopic.of(cluster, TOPIC).create(2, List.of(master.address()));
         mqctl(cluster, "pause", "--for=10m");
         long before = timerPosition(master);
         try (WireClient producer = client(cluster, master)) {

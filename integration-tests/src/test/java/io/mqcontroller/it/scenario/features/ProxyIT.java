@@ -2,10 +2,11 @@ package io.mqcontroller.it.scenario.features;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
-import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.fixtures.AgentFailover;
-import io.mqcontroller.it.history.Send;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
+import io.mqcontroller.it.load.TestTopic;
 import io.mqcontroller.it.process.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,30 +36,18 @@ class ProxyIT {
             slave.use(BrokerKind.WITH_PROXY);
             slave.start();
             cluster.awaitAllInSync();
-            ClientProcess.createTopic(
-                    cluster.folder(),
-                    cluster.nameServer().address(),
-                    "by-proxy",
-                    4,
-                    cluster.brokers().stream().map(Broker::address).toList());
-            try (ClientProcess producer =
-                    ClientProcess.producer(cluster.folder(), "127.0.0.1:" + port, "by-proxy", "by-proxy", 50, 1_000)) {
-                cluster.await("the proxy passes messages on", 60, () -> acknowledged(producer) > 50);
+            TestTopic.create(cluster, "by-proxy");
+            try (Load producer = Load.start(
+                    TestTopic.of(cluster.folder(), "127.0.0.1:" + port, "by-proxy"), Client.singleAttempt(50, 1_000))) {
+                cluster.await("the proxy passes messages on", 60, () -> producer.acknowledged() > 50);
                 if (masterless) {
                     MasterlessPeriod.run(cluster);
                 } else {
                     AgentFailover.killMaster(cluster);
                 }
-                long before = acknowledged(producer);
-                cluster.await("the proxy has found the next master", 60, () -> acknowledged(producer) > before + 50);
-                producer.finish();
+                producer.awaitMore(51);
+                producer.stop();
             }
         }
-    }
-
-    private static long acknowledged(ClientProcess producer) {
-        return Send.parse(producer.lines()).stream()
-                .filter(Send::isAcknowledged)
-                .count();
     }
 }

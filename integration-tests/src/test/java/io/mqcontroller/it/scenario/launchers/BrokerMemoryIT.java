@@ -5,8 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.CommitLog;
+import io.mqcontroller.it.check.Rule;
 import io.mqcontroller.it.cluster.TestCluster;
-import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.load.Load;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
@@ -78,12 +79,16 @@ class BrokerMemoryIT {
                         .brokerKey("transientStorePoolEnable", "true")
                         .brokerKey("transientStorePoolSize", Integer.toString(BUFFERS))
                         .start();
-                Workload workload = Workload.start(cluster)) {
+                Load workload = Load.start(cluster)) {
             CommitLog log = cluster.master().commitLog();
             long began = log.end();
             cluster.await("the log goes on in a third file", 60, () -> log.end() > began + 2 * FILE_BYTES);
             workload.awaitMore(20);
-            workload.finishAndCheckWhenReadable();
+            cluster.await(
+                    "all that was acknowledged can be read",
+                    60,
+                    () -> workload.finish().violations(Rule.STORAGE),
+                    List::isEmpty);
             assertTrue(cluster.master().isRunning(), cluster.describe());
         }
     }

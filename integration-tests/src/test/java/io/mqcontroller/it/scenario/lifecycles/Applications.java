@@ -3,10 +3,14 @@ package io.mqcontroller.it.scenario.lifecycles;
 import static io.mqcontroller.it.scenario.lifecycles.OperatedGroup.WITHIN_SECONDS;
 
 import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.check.Checker;
+import io.mqcontroller.it.check.Violation;
 import io.mqcontroller.it.client.QueueClient;
 import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.history.QueueHistory;
 import io.mqcontroller.it.history.QueueReading;
-import io.mqcontroller.it.scenario.lifecycles.ConsumerOracle.Observation;
+import io.mqcontroller.it.history.QueueType;
+import io.mqcontroller.it.history.QueueView;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,6 +34,7 @@ final class Applications {
     private static final int BATCH_SIZE = 3;
 
     private final TestCluster cluster;
+    private final Map<String, Topic> topics = new TreeMap<>();
     private final Map<String, QueueHistory> histories = new TreeMap<>();
     private final Map<String, QueueHistory> deleted = new TreeMap<>();
     private int nextKey = 1_000;
@@ -52,14 +57,17 @@ final class Applications {
     }
 
     List<Topic> topics() {
-        return histories.values().stream().map(QueueHistory::topic).toList();
+        return List.copyOf(topics.values());
     }
 
     void create(Topic topic) {
         atMaster(topic + " is created", master -> master.createTopic(topic.name(), topic.attributes()));
         QueueHistory before = deleted.remove(topic.name());
-        histories.put(topic.name(), before == null ? new QueueHistory(topic) : before.succeededBy(topic));
-        if (topic.type() == Topic.Type.LIGHT) {
+        topics.put(topic.name(), topic);
+        histories.put(
+                topic.name(),
+                before == null ? new QueueHistory(topic.name(), topic.type()) : before.succeededBy(topic.type()));
+        if (topic.type() == QueueType.LIGHT) {
             // RocketMQ keeps the consumer offset of a deleted light queue, and ignores the reset of one that was never
             // committed.
             atMaster(topic + " has no offset", master -> master.read(topic.queue(), topic.qualified(CONSUMERS), 0));
@@ -72,6 +80,7 @@ final class Applications {
         for (String name : Stream.of(topic.name(), topic.queue()).distinct().toList()) {
             atMaster(name + " is deleted", master -> master.deleteTopic(name));
         }
+        topics.remove(topic.name());
         deleted.put(topic.name(), histories.remove(topic.name()));
     }
 
@@ -85,7 +94,7 @@ final class Applications {
 
     /** Sends messages that fall due one by one during and after the restart of a broker. */
     void sendLongTimed() throws IOException {
-        Topic topic = new Topic("long", Topic.Type.TIMED);
+        Topic topic = new Topic("long", QueueType.TIMED);
         create(topic);
         QueueClient master = clientOf(cluster.master().address());
         for (int seconds = 5; seconds <= 40; seconds += 5) {
@@ -123,7 +132,7 @@ final class Applications {
 
     private List<String> nextKeys(Topic topic) {
         List<String> keys = Stream.generate(() -> "m" + nextKey++)
-                .limit(topic.type() == Topic.Type.BATCH ? BATCH_SIZE : 1)
+                .limit(topic.type() == QueueType.BATCH ? BATCH_SIZE : 1)
                 .toList();
         historyOf(topic).onSend(keys);
         return keys;
@@ -155,7 +164,7 @@ final class Applications {
         QueueClient master = clientOf(cluster.master().address());
         long from = master.queryOffset(topic.queue(), topic.qualified(CONSUMERS));
         QueueReading reading = master.read(topic.queue(), topic.qualified(CONSUMERS), from);
-        List<String> violations = historyOf(topic).violations(from, reading);
+        List<Violation> violations = Checker.ofQueue(historyOf(topic), new QueueView(from, reading));
         if (!violations.isEmpty()) {
             throw new AssertionError("a consumer at the master: " + violations);
         }
@@ -191,8 +200,8 @@ final class Applications {
                     "the master delivers " + topic,
                     WITHIN_SECONDS,
                     () -> {
-                        Observation seen = observe(cluster.master().address(), topic);
-                        List<String> violations = historyOf(topic).violations(seen.committed(), seen.reading());
+                        QueueView seen = observe(cluster.master().address(), topic);
+                        List<Violation> violations = Checker.ofQueue(historyOf(topic), seen);
                         if (violations.isEmpty()) {
                             historyOf(topic).onCorrectReading(seen.reading());
                         }
@@ -202,11 +211,11 @@ final class Applications {
         }
     }
 
-    /** Reads all topics at the master and the electable slaves, and returns what the oracle finds. */
+    /** Reads all topics at the master and the electable slaves, and returns what the checker finds. */
     List<String> violations(GroupStatus status) {
         List<String> found = new ArrayList<>();
         for (Topic topic : topics()) {
-            Map<String, Observation> observed = new HashMap<>();
+            Map<String, QueueView> observed = new HashMap<>();
             List<String> failures = new ArrayList<>();
             for (String replica : Stream.concat(status.master().stream(), status.electableSlaves().stream())
                     .toList()) {
@@ -216,23 +225,24 @@ final class Applications {
                     failures.add(e.getMessage());
                 }
             }
-            List<String> violations = ConsumerOracle.violations(historyOf(topic), status, observed);
+            List<Violation> violations =
+                    Checker.ofQueue(historyOf(topic), status.master(), status.promisedSlaves(), observed);
             if (violations.isEmpty()) {
                 historyOf(topic)
                         .onCorrectReading(
                                 observed.get(status.master().orElseThrow()).reading());
             } else {
-                found.addAll(violations);
+                violations.forEach(violation -> found.add(violation.detail()));
                 found.addAll(failures);
             }
         }
         return found;
     }
 
-    private Observation observe(String replica, Topic topic) throws IOException {
+    private QueueView observe(String replica, Topic topic) throws IOException {
         QueueClient client = clientOf(replica);
         long committed = client.storedOffset(topic.queue(), topic.qualified(CONSUMERS));
-        return new Observation(committed, client.read(topic.queue(), topic.qualified(AUDITORS), committed));
+        return new QueueView(committed, client.read(topic.queue(), topic.qualified(AUDITORS), committed));
     }
 
     private void atMaster(String what, Request request) {

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Waits until the group satisfies the {@link ConsumerOracle}. Delayed messages, a slave's queues and its broker metadata follow the log
+ * Waits until the group passes the checker's rules for queues. Delayed messages, a slave's queues and its broker metadata follow the log
  * with a delay, so a violation counts only if it lasts.
  */
 final class GroupCheck {

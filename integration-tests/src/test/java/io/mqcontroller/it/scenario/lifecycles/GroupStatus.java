@@ -34,4 +34,9 @@ record GroupStatus(boolean ok, Optional<String> master, List<String> electableSl
     private static String addressOf(Map<?, ?> replica) {
         return (String) replica.get("address");
     }
+
+    /** The slaves that must be able to replace the master: the electable ones, but only while the group is ok. */
+    List<String> promisedSlaves() {
+        return ok ? electableSlaves : List.of();
+    }
 }

@@ -1,5 +1,6 @@
 package io.mqcontroller.it.scenario.lifecycles;
 
+import io.mqcontroller.it.history.QueueType;
 import io.mqcontroller.it.scenario.lifecycles.Step.Kind;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -65,7 +66,7 @@ record LifecyclePlan(long seed, int replicas, List<Step> steps) {
 
         LifecyclePlan complete() {
             int initialReplicas = replicas;
-            Arrays.stream(Topic.Type.values()).forEach(type -> create(new Topic("t" + type.ordinal(), type)));
+            Arrays.stream(QueueType.values()).forEach(type -> create(new Topic("t" + type.ordinal(), type)));
             addFor(Kind.SEND, topics);
             addFor(Kind.CONSUME, someTopics());
             if (isAsynchronous(seed)) {
@@ -216,8 +217,8 @@ record LifecyclePlan(long seed, int replicas, List<Step> steps) {
         /** RocketMQ keeps the compaction log of a deleted topic, also without replication, so a name is compacted only once. */
         private Topic recreate(Topic old) {
             deleted.remove(old);
-            List<Topic.Type> types = Arrays.stream(Topic.Type.values())
-                    .filter(type -> type != Topic.Type.COMPACTED || !onceCompacted.contains(old.name()))
+            List<QueueType> types = Arrays.stream(QueueType.values())
+                    .filter(type -> type != QueueType.COMPACTED || !onceCompacted.contains(old.name()))
                     .toList();
             return create(
                     types.contains(old.type()) && random.nextBoolean() ? old : new Topic(old.name(), pick(types)));
@@ -225,7 +226,7 @@ record LifecyclePlan(long seed, int replicas, List<Step> steps) {
 
         private Topic create(Topic topic) {
             topics.add(topic);
-            if (topic.type() == Topic.Type.COMPACTED) {
+            if (topic.type() == QueueType.COMPACTED) {
                 onceCompacted.add(topic.name());
             }
             addFor(Kind.CREATE_TOPIC, List.of(topic));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.it.history.QueueType;
 import io.mqcontroller.it.scenario.lifecycles.Step.Kind;
 import io.mqcontroller.proto.config.BrokerState;
 import java.util.EnumSet;
@@ -38,12 +39,12 @@ class LifecyclePlanTest {
         assertEquals(EnumSet.allOf(Kind.class), stepsOf(plans).map(Step::kind).collect(toSet()));
         assertEquals(Set.of(2, 3), plans.stream().map(LifecyclePlan::replicas).collect(toSet()));
         for (Kind kind : List.of(Kind.DELETE_TOPIC, Kind.CONSUME, Kind.RESET_OFFSET)) {
-            Set<Topic.Type> types = stepsOf(plans)
+            Set<QueueType> types = stepsOf(plans)
                     .filter(step -> step.kind() == kind)
                     .flatMap(step -> step.topics().stream())
                     .map(Topic::type)
                     .collect(toSet());
-            assertEquals(EnumSet.allOf(Topic.Type.class), types, kind.name());
+            assertEquals(EnumSet.allOf(QueueType.class), types, kind.name());
         }
     }
 

@@ -9,8 +9,8 @@ import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.application.ShortTimers;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.UnlistedFiles;
+import io.mqcontroller.it.check.Rule;
 import io.mqcontroller.it.cluster.TestCluster;
-import io.mqcontroller.it.delivery.Check;
 import io.mqcontroller.it.fixtures.InternalErrors;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Folders;
@@ -109,7 +109,7 @@ final class LifecycleRun {
                 group.switchOver(slave);
                 application.awaitFlow();
             }
-            assertEquals(List.of(), application.finish().violations(Check.LOST, Check.REORDERED, Check.PHANTOM));
+            assertEquals(List.of(), application.finish().violations(Rule.LOST, Rule.REORDERED, Rule.PHANTOM));
         }
         applications.awaitDelivery(applications.topics());
         check.awaitOk();

@@ -1,33 +1,11 @@
 package io.mqcontroller.it.scenario.lifecycles;
 
+import io.mqcontroller.it.history.QueueType;
 import java.util.List;
 
 /** A topic with one queue. A name may come back with another type after its topic was deleted. */
-record Topic(String name, Type type) {
+record Topic(String name, QueueType type) {
     private static final String LIGHT_PREFIX = "%LMQ%";
-
-    /** The way on which a message reaches its queue. */
-    enum Type {
-        PLAIN,
-        /** Delayed by a level. */
-        DELAYED,
-        /** Delayed by the timer wheel. */
-        TIMED,
-        BATCH,
-        COMPACTED,
-        /** Sent to the topic, and consumed from a light queue. */
-        LIGHT;
-
-        /** Whether the broker stores the message again when it is due. It does so at least once. */
-        boolean isDeliveredLater() {
-            return this == DELAYED || this == TIMED;
-        }
-
-        /** Whether the acknowledgement names the offset under which consumers receive the message. */
-        boolean acknowledgesOffset() {
-            return !isDeliveredLater() && this != LIGHT;
-        }
-    }
 
     List<String> attributes() {
         return switch (type) {
@@ -53,7 +31,7 @@ record Topic(String name, Type type) {
 
     /** The name of a queue or a consumer group as this topic's consumers use it. */
     String qualified(String plainName) {
-        return type == Type.LIGHT ? LIGHT_PREFIX + plainName : plainName;
+        return type == QueueType.LIGHT ? LIGHT_PREFIX + plainName : plainName;
     }
 
     @Override

@@ -4,7 +4,7 @@ import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.controller.ControllerCluster;
 import io.mqcontroller.it.controller.ControllerKind;
 import io.mqcontroller.it.fixtures.UpgradeScenario;
-import io.mqcontroller.it.load.Traffic;
+import io.mqcontroller.it.load.Load;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -29,7 +29,7 @@ class ApacheControllersIT extends UpgradeScenario {
         two.start();
         awaitBothInSync(theirs);
         createTopic("orders", one, two);
-        Traffic traffic = add(new Traffic(folder, nameServer.address(), "orders"));
+        Load traffic = startTraffic(nameServer.address());
         flows(traffic);
 
         theirs.killAll();
@@ -44,7 +44,7 @@ class ApacheControllersIT extends UpgradeScenario {
         forbidWrites(master);
         await(
                 "nobody sends, and both logs end at the same byte",
-                () -> traffic.isRefused()
+                () -> isRejected(traffic)
                         && master.commitLog().end() == slave.commitLog().end());
         for (Broker broker : List.of(slave, master)) {
             broker.process().terminate(60);
@@ -66,12 +66,10 @@ class ApacheControllersIT extends UpgradeScenario {
         awaitBothInSync(again);
         failOver(again, one, two, traffic);
 
-        traffic.stopSending();
-        await("all that was acknowledged is consumed", () -> traffic.missing().isEmpty());
-        traffic.assertNothingLost("from " + kind + " of " + VERSION + ", and back");
+        awaitAllConsumed(traffic, "from " + kind + " of " + VERSION + ", and back");
     }
 
-    private void failOver(ControllerCluster controllers, Broker one, Broker two, Traffic traffic) {
+    private void failOver(ControllerCluster controllers, Broker one, Broker two, Load traffic) {
         flows(traffic);
         long master = controllers.group(GROUP).orElseThrow().master().orElseThrow();
         Broker killed = one.id().orElseThrow() == master ? one : two;
@@ -81,7 +79,7 @@ class ApacheControllersIT extends UpgradeScenario {
         awaitBothInSync(controllers);
     }
 
-    private void flows(Traffic traffic) {
+    private void flows(Load traffic) {
         long before = traffic.acknowledged();
         await("messages flow", () -> traffic.acknowledged() > before + 300);
     }

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.application.ReferenceCluster;
 import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.check.Checker;
+import io.mqcontroller.it.check.EventTable;
+import io.mqcontroller.it.check.EventWindow;
+import io.mqcontroller.it.check.Rule;
 import io.mqcontroller.it.cluster.TestCluster;
-import io.mqcontroller.it.delivery.Check;
-import io.mqcontroller.it.delivery.DeliveryChecker;
-import io.mqcontroller.it.delivery.EventTable;
-import io.mqcontroller.it.delivery.EventWindow;
 import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.fixtures.GroupOperator;
 import io.mqcontroller.it.manual.ManualPage;
@@ -64,9 +64,9 @@ class DledgerMigrationIT {
             EventWindow window =
                     new EventWindow("migration from DLedger mode", beginMs, beginMs, System.currentTimeMillis());
             application.awaitAllDelivered();
-            DeliveryChecker checker = application.checker();
+            Checker checker = application.checker();
             Report.line(EventTable.of(checker.reports(List.of(window))));
-            assertEquals(List.of(), checker.violations(Check.LOST, Check.REORDERED, Check.PHANTOM));
+            assertEquals(List.of(), checker.violations(Rule.LOST, Rule.REORDERED, Rule.PHANTOM));
         }
     }
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.fixtures.UpgradeScenario;
-import io.mqcontroller.it.load.Traffic;
+import io.mqcontroller.it.load.Load;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Folders;
 import java.nio.file.Path;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** "From a master and its slave" of docs/migration.md and its rollback, by the letter, under a producer and a consumer. */
 class InPlaceUpgradeIT extends UpgradeScenario {
-    private Traffic traffic;
+    private Load traffic;
 
     @Test
     void aPairGetsControllersAndGivesThemUp() {
@@ -32,7 +32,7 @@ class InPlaceUpgradeIT extends UpgradeScenario {
         oldMaster.start();
         oldSlave.start();
         createTopic("orders", oldMaster);
-        traffic = add(new Traffic(folder, nameServer.address(), "orders"));
+        traffic = startTraffic(nameServer.address());
         await("messages flow", () -> traffic.acknowledged() > 500);
 
         controllers.startAll();
@@ -84,16 +84,14 @@ class InPlaceUpgradeIT extends UpgradeScenario {
         plain(VERSION, last == master ? "master" : "slave", 0, "ASYNC_MASTER").start();
         plain(VERSION, last == master ? "slave" : "master", 1, "SLAVE").start();
         flowsAgain();
-        traffic.stopSending();
-        await("all that was acknowledged is consumed", () -> traffic.missing().isEmpty());
-        traffic.assertNothingLost("pair of " + release + " in place, and back");
+        awaitAllConsumed(traffic, "pair of " + release + " in place, and back");
     }
 
     private void pauseWrites(Broker one, Broker other) {
         forbidWrites(one);
         await(
                 "producers have noticed, and both logs end at the same byte",
-                () -> traffic.isRefused()
+                () -> isRejected(traffic)
                         && one.commitLog().end() == other.commitLog().end());
     }
 

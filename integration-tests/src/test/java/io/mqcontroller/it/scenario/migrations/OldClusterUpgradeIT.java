@@ -8,7 +8,7 @@ import io.mqcontroller.it.broker.BrokerKind;
 import io.mqcontroller.it.broker.NameServer;
 import io.mqcontroller.it.fixtures.UpgradeScenario;
 import io.mqcontroller.it.history.Send;
-import io.mqcontroller.it.load.Traffic;
+import io.mqcontroller.it.load.Load;
 import io.mqcontroller.it.operator.AdminTool;
 import io.mqcontroller.it.process.Host;
 import java.util.List;
@@ -37,7 +37,7 @@ class OldClusterUpgradeIT extends UpgradeScenario {
             await("it is known to both", () -> pair.master().hasLogged("to name server " + second.address() + " OK"));
         }
         createTopic(first, "orders", pairs.get(0).master(), pairs.get(1).master());
-        Traffic traffic = add(new Traffic(folder, nameServers, "orders"));
+        Load traffic = startTraffic(nameServers);
         await("messages flow", () -> traffic.acknowledged() > 500);
 
         first.restartAs(VERSION);
@@ -56,9 +56,7 @@ class OldClusterUpgradeIT extends UpgradeScenario {
             upgrade(pair);
         }
 
-        traffic.stopSending();
-        await("all that was acknowledged is consumed", () -> traffic.missing().isEmpty());
-        traffic.assertNothingLost("two pairs of " + OLD + ", one after the other");
+        awaitAllConsumed(traffic, "two pairs of " + OLD + ", one after the other");
         assertEquals(List.of(), Send.failed(traffic.sends()));
     }
 

@@ -1,10 +1,10 @@
 package io.mqcontroller.it.scenario.migrations;
 
 import io.mqcontroller.it.broker.Broker;
-import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.fixtures.UpgradeScenario;
-import io.mqcontroller.it.history.Send;
-import java.util.List;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
+import io.mqcontroller.it.load.TestTopic;
 import java.util.concurrent.Callable;
 
 /** A master and its slave without controllers, stopped when the slave lacked the last messages, and what it takes to give them some. */
@@ -25,21 +25,22 @@ abstract class PairUpgrade extends UpgradeScenario {
     }
 
     void sendUntil(String topic, Callable<Boolean> enough) {
-        String address = nameServer.address();
-        try (ClientProcess producer = ClientProcess.ordinaryProducer(folder, address, topic, topic, 200, 1_000)) {
+
+        try (Load producer =
+                Load.start(TestTopic.of(folder, nameServer.address(), topic), Client.producer(200, 1_000))) {
             await("enough is sent", enough);
-            producer.finish();
+            producer.stop();
         }
     }
 
     /** Acknowledged by both, then the master dies. */
-    List<Send> sendAndKill(Broker master) {
-        try (ClientProcess producer =
-                ClientProcess.producer(folder, nameServer.address(), "after", "after", 100, 500)) {
-            await("messages flow", () -> acknowledged(producer) > 100);
+    Load sendAndKill(Broker master) {
+        try (Load producer =
+                Load.start(TestTopic.of(folder, nameServer.address(), "after"), Client.singleAttempt(100, 500))) {
+            await("messages flow", () -> producer.acknowledged() > 100);
             master.process().kill();
-            producer.finish();
-            return Send.parse(producer.lines());
+            producer.stop();
+            return producer;
         }
     }
 }

@@ -4,14 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
-import io.mqcontroller.it.check.NothingAcknowledgedIsLost;
-import io.mqcontroller.it.client.ClientProcess;
+import io.mqcontroller.it.check.Rule;
 import io.mqcontroller.it.controller.GroupView;
-import io.mqcontroller.it.history.Send;
-import io.mqcontroller.it.history.Stored;
+import io.mqcontroller.it.load.Load;
 import io.mqcontroller.it.operator.OperatorCommand;
 import java.io.IOException;
-import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -48,10 +45,9 @@ class UnmodifiedUpgradeIT extends PairUpgrade {
         emptyStore(longer);
         longer.start();
         group(view -> view.inSync().equals(Set.of(1L, 2L)));
-        List<Send> sends = sendAndKill(shorter);
+        Load load = sendAndKill(shorter);
         group(view -> view.isMaster(2));
-        List<Stored> stored = Stored.parse(ClientProcess.read(folder, nameServer.address(), "after"));
-        assertEquals(List.of(), NothingAcknowledgedIsLost.lost(sends, stored));
+        load.finishAndCheck(Rule.LOST);
     }
 
     private Broker withAllAck(String name) {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.NameServer;
-import io.mqcontroller.it.client.ClientProcess;
+import io.mqcontroller.it.load.TestTopic;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.operator.OperatorCommand.Result;
 import io.mqcontroller.it.process.Folders;
@@ -58,8 +58,9 @@ class UpgradeCheckIT {
             Awaitility.await("the master is known")
                     .atMost(Patience.of(60))
                     .until(() -> master.hasLogged("to name server " + nameServer.address() + " OK"));
-            ClientProcess.createTopic(folder, nameServer.address(), "orders", 4, List.of(master.address()));
-            ClientProcess.fill(folder, nameServer.address(), "orders", 1);
+            TestTopic orders =
+                    TestTopic.of(folder, nameServer.address(), "orders").create(4, List.of(master.address()));
+            orders.fill(1);
             Awaitility.await("the slave has everything")
                     .atMost(Patience.of(60))
                     .until(
@@ -70,7 +71,7 @@ class UpgradeCheckIT {
                                                     + master.commitLog().end()));
 
             slave.process().terminate(60);
-            ClientProcess.fill(folder, nameServer.address(), "orders", 1);
+            orders.fill(1);
             master.process().terminate(60);
 
             long apart = master.commitLog().end() - slave.commitLog().end();

@@ -3,11 +3,8 @@ package io.mqcontroller.it.scenario.migrations;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mqcontroller.it.broker.Broker;
-import io.mqcontroller.it.check.NothingAcknowledgedIsLost;
-import io.mqcontroller.it.client.ClientProcess;
-import io.mqcontroller.it.history.Send;
-import io.mqcontroller.it.history.Stored;
-import java.util.List;
+import io.mqcontroller.it.check.Rule;
+import io.mqcontroller.it.load.Load;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -30,9 +27,8 @@ class UpgradeIT extends PairUpgrade {
                 () -> describe().contains("are kept in " + cutOff));
 
         createTopic("after", shorter, longer);
-        List<Send> sends = sendAndKill(shorter);
+        Load load = sendAndKill(shorter);
         group(view -> view.isMaster(2));
-        List<Stored> stored = Stored.parse(ClientProcess.read(folder, nameServer.address(), "after"));
-        assertEquals(List.of(), NothingAcknowledgedIsLost.lost(sends, stored));
+        load.finishAndCheck(Rule.LOST);
     }
 }

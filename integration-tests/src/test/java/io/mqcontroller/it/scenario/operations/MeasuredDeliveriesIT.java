@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.application.ReferenceCluster;
 import io.mqcontroller.it.application.ShortTimers;
-import io.mqcontroller.it.delivery.MessageKind;
+import io.mqcontroller.it.history.MessageKind;
 import io.mqcontroller.it.operator.AdminSession;
 import java.time.Duration;
 import java.util.List;

@@ -9,10 +9,12 @@ import io.mqcontroller.it.application.ReferenceCluster;
 import io.mqcontroller.it.application.ShortTimers;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.NameServer;
-import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.fault.Network;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
+import io.mqcontroller.it.load.TestTopic;
 import io.mqcontroller.it.operator.AdminSession;
 import java.time.Duration;
 import java.util.HashSet;
@@ -101,17 +103,10 @@ class MeasuredHealthIT {
     /** Sends as fast as the group responds. A slave may lag meanwhile, but no measurement may report a problem. */
     private static void saturate(ReferenceCluster cluster) {
         TestCluster servers = cluster.servers();
-        String nameServer = servers.nameServer().address();
-        ClientProcess.createTopic(
-                servers.folder(),
-                nameServer,
-                "busy",
-                4,
-                List.of(servers.master().address()));
-        try (ClientProcess producer =
-                ClientProcess.ordinaryProducer(servers.folder(), nameServer, "busy", "small", 100_000, 1_000)) {
-            CompletableFuture<Void> large =
-                    CompletableFuture.runAsync(() -> ClientProcess.fill(servers.folder(), nameServer, "busy", 200));
+        TestTopic topic =
+                TestTopic.of(servers, "busy").create(4, List.of(servers.master().address()));
+        try (Load producer = Load.start(topic, Client.producer(100_000, 1_000).with("keys", "small"))) {
+            CompletableFuture<Void> large = CompletableFuture.runAsync(() -> topic.fill(200));
             Set<String> lists = new HashSet<>();
             servers.await("the load is stored", 180, () -> {
                 lists.add(cluster.mqctl("group", "list", "-o", "json"));

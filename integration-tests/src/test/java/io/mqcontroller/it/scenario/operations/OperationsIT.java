@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
-import io.mqcontroller.it.client.ClientProcess;
+import io.mqcontroller.it.check.Rule;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.history.Send;
-import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
+import io.mqcontroller.it.load.TestTopic;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.operator.OperatorCommand.Result;
 import java.nio.file.Files;
@@ -99,7 +101,7 @@ class OperationsIT {
     @Test
     @Order(1)
     void aRollRestartsAllBrokersUnderLoadAndNoSendFails() throws Exception {
-        try (Workload workload = Workload.startOrdinary(cluster, 500)) {
+        try (Load workload = Load.start(cluster, Client.producer(100, 500))) {
             roll("{host}", MACHINES, "--settle=2s", machine -> {
                 assertEquals(0, mastersOn(machine), cluster::describe);
                 brokersOn(machine).forEach(broker -> broker.process().askToEnd());
@@ -109,7 +111,7 @@ class OperationsIT {
                 }
             });
             workload.awaitMore(50);
-            workload.finishAndCheckAcrossGroups();
+            workload.finishAndCheck(Rule.LOST);
             assertEquals(List.of(), Send.failed(workload.sends()), () -> run("events") + cluster.describe());
         }
         assertEquals(
@@ -186,13 +188,9 @@ class OperationsIT {
                 .filter(broker -> !broker.isRunning())
                 .findFirst()
                 .orElseThrow();
-        ClientProcess.createTopic(
-                cluster.folder(),
-                cluster.nameServer().address(),
-                "unreplicated",
-                1,
-                List.of(cluster.broker(last).address()));
-        ClientProcess.fill(cluster.folder(), cluster.nameServer().address(), "unreplicated", 2);
+        TestTopic.of(cluster, "unreplicated")
+                .create(1, List.of(cluster.broker(last).address()))
+                .fill(2);
         String reported = "\"maxOffset\" : " + cluster.broker(last).commitLog().end();
         cluster.await(
                 "the leader knows the master's offset",

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.cluster.TestCluster;
-import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.load.Load;
 import io.mqcontroller.it.operator.AdminTool;
 import io.mqcontroller.it.process.Checkout;
 import java.io.IOException;
@@ -26,7 +26,7 @@ class RunTimeChangesIT {
                         .longTimeouts()
                         .brokerKey("flushDiskType", "ASYNC_FLUSH")
                         .start();
-                Workload workload = Workload.start(cluster)) {
+                Load workload = Load.start(cluster)) {
             Broker master = cluster.master();
             Path file = master.writeConfiguration();
             String written = Files.readString(file);

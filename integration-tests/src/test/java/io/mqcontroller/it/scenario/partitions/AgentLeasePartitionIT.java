@@ -5,7 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.controller.GroupView;
-import io.mqcontroller.it.load.TwoSides;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
 import io.mqcontroller.it.process.Host;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -48,7 +49,7 @@ class AgentLeasePartitionIT extends AgentPartition {
                 .filter(host -> !host.equals(leader.host()))
                 .findFirst()
                 .orElseThrow();
-        try (TwoSides sides = TwoSides.watch(cluster)) {
+        try (Load sides = Load.start(cluster, Client.direct())) {
             long cutAtMs = System.currentTimeMillis();
             network.cut(master.host(), follower);
             // Longer than a lease.

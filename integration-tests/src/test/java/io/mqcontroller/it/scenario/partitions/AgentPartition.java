@@ -4,10 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.check.Checker;
+import io.mqcontroller.it.check.Rule;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fixtures.NetworkScenario;
-import io.mqcontroller.it.load.TwoSides;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,14 +40,15 @@ abstract class AgentPartition extends NetworkScenario {
     }
 
     /** Checks what holds of every scenario here, ends the producers; what was lost, for people. */
-    String check(TwoSides sides) {
-        sides.finish();
-        sides.checkTurns();
+    String check(Load sides) {
+        sides.stopSending();
+        sides.check(Rule.SPLIT_BRAIN);
         if (allInSync) {
-            sides.checkNothingLost();
+            sides.finishAndCheck();
             return "nothing lost";
         }
-        return sides.lost() + " lost, as its ack rule allows";
+        Checker checker = sides.finishAndCheck(Rule.REJECTED_AND_STORED, Rule.WRONG_OFFSET);
+        return checker.lost().size() + " lost, as its ack rule allows";
     }
 
     @Test
@@ -62,7 +66,7 @@ abstract class AgentPartition extends NetworkScenario {
         GroupView before = cluster.awaitAllInSync();
         Broker master = cluster.master();
         Broker slave = other(master);
-        try (TwoSides sides = TwoSides.watch(cluster)) {
+        try (Load sides = Load.start(cluster, Client.direct())) {
             long cutAtMs = System.currentTimeMillis();
             network.cut(master.host(), slave.host());
             cluster.awaitGroup(
@@ -88,7 +92,7 @@ abstract class AgentPartition extends NetworkScenario {
         Broker old = cluster.master();
         Broker successor = other(old);
         long successorId = successor.id().orElseThrow();
-        try (TwoSides sides = TwoSides.watch(cluster)) {
+        try (Load sides = Load.start(cluster, Client.direct())) {
             long cutAtMs = System.currentTimeMillis();
             cut.accept(old);
             GroupView elected = cluster.awaitGroup("another master", 30, view -> view.isMaster(successorId));
@@ -104,10 +108,12 @@ abstract class AgentPartition extends NetworkScenario {
             sides.checkHandover(old, successor);
             sides.report(
                     rule() + ", master cut off from " + from,
-                    "acknowledged for " + sides.lastAcknowledgedAfterMs(cutAtMs, old)
+                    "acknowledged for " + sides.history().at(old.address()).lastAcknowledgedAfterMs(cutAtMs)
                             + " ms more, another one elected after "
-                            + sides.electedAfterMs(cutAtMs, old) + " ms, which acknowledges after "
-                            + sides.firstAcknowledgedAfterMs(cutAtMs, successor) + " ms, " + lost);
+                            + sides.history().electedAfterMs(cutAtMs, old.id().orElseThrow())
+                            + " ms, which acknowledges after "
+                            + sides.history().at(successor.address()).firstAcknowledgedAfterMs(cutAtMs) + " ms, "
+                            + lost);
         }
     }
 }

@@ -8,7 +8,8 @@ import io.mqcontroller.it.broker.CommitLog;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fault.ReadOnlyStore;
 import io.mqcontroller.it.history.Send;
-import io.mqcontroller.it.load.TwoSides;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ class AgentPartitionIT extends AgentPartition {
         GroupView before = cluster.awaitAllInSync();
         Broker master = cluster.master();
         Broker slave = other(master);
-        try (TwoSides sides = TwoSides.watch(cluster)) {
+        try (Load sides = Load.start(cluster, Client.direct())) {
             cluster.controllers().killAll();
             long goneAtMs = System.currentTimeMillis();
             // At most 100 a second, so this outlasts three leases.
@@ -64,7 +65,7 @@ class AgentPartitionIT extends AgentPartition {
         GroupView before = cluster.awaitAllInSync();
         Broker old = cluster.master();
         Broker successor = other(old);
-        try (TwoSides sides = TwoSides.watch(cluster)) {
+        try (Load sides = Load.start(cluster, Client.direct())) {
             network.cut(old.host(), successor.host());
             long sharedEnd = successor.commitLog().end();
             cluster.await(
@@ -98,7 +99,7 @@ class AgentPartitionIT extends AgentPartition {
         Broker old = cluster.master();
         Broker successor = other(old);
         ReadOnlyStore fault = new ReadOnlyStore();
-        try (TwoSides sides = TwoSides.watch(cluster)) {
+        try (Load sides = Load.start(cluster, Client.direct())) {
             long readOnlyAtMs = System.currentTimeMillis();
             fault.strike(old);
             GroupView elected;
@@ -117,7 +118,9 @@ class AgentPartitionIT extends AgentPartition {
             sides.checkHandover(old, successor);
             sides.report(
                     rule() + ", store of the master read-only",
-                    "another one elected after " + sides.electedAfterMs(readOnlyAtMs, old) + " ms, " + lost);
+                    "another one elected after "
+                            + sides.history()
+                                    .electedAfterMs(readOnlyAtMs, old.id().orElseThrow()) + " ms, " + lost);
         }
     }
 

@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
-import io.mqcontroller.it.client.ClientProcess;
+import io.mqcontroller.it.check.Rule;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.fault.Network;
-import io.mqcontroller.it.load.TwoSides;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
+import io.mqcontroller.it.load.TestTopic;
 import io.mqcontroller.it.operator.AdminTool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,8 +59,9 @@ class DefaultsPartitionIT {
         cluster.await("the name server is ready", 60, cluster.nameServer()::isReady);
         List<Path> files = List.of(startPlain(master, 0, "SYNC_MASTER"), startPlain(slave, 1, "SLAVE"));
         cluster.await("both have started", 120, () -> master.hasBooted() && slave.hasBooted());
-        ClientProcess.createTopic(cluster.folder(), nameServer, "before", 4, List.of(master.address()));
-        ClientProcess.fill(cluster.folder(), nameServer, "before", 1);
+        TestTopic.of(cluster.folder(), nameServer, "before")
+                .create(4, List.of(master.address()))
+                .fill(1);
 
         AdminTool admin = new AdminTool(master.release(), cluster.folder(), nameServer);
         for (Broker broker : cluster.brokers()) {
@@ -98,7 +101,7 @@ class DefaultsPartitionIT {
 
     private static void partitionMaster(TestCluster cluster, Network network) {
         Broker old = cluster.master();
-        try (TwoSides sides = TwoSides.watch(cluster)) {
+        try (Load sides = Load.start(cluster, Client.direct())) {
             network.cut(old.host(), network.allBut(old.host()));
             cluster.awaitGroup(
                     "another replica is master",
@@ -108,9 +111,9 @@ class DefaultsPartitionIT {
             network.heal();
             cluster.awaitAllInSync();
 
-            sides.finish();
-            sides.checkTurns();
-            sides.checkNothingLost();
+            sides.stopSending();
+            sides.check(Rule.SPLIT_BRAIN);
+            sides.finishAndCheck();
         }
     }
 }

@@ -11,8 +11,8 @@ import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.fixtures.NetworkScenario;
 import io.mqcontroller.it.fixtures.SwitchOver;
-import io.mqcontroller.it.history.Send;
-import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
 import io.mqcontroller.it.operator.AdminTool;
 import io.mqcontroller.it.process.Checkout;
 import java.io.IOException;
@@ -38,7 +38,7 @@ class MasterAddressIT extends NetworkScenario {
     void aMachineThatIsGoneIsNotMissed() throws IOException {
         GroupView before = cluster.awaitAllInSync();
         Broker old = cluster.master();
-        try (Workload workload = Workload.startOrdinary(cluster, NEVER_MS);
+        try (Load workload = Load.start(cluster, Client.producer(100, NEVER_MS));
                 Socket neverClosed = new Socket("192.0.2.200", 10_911)) {
             long goneAtMs = System.currentTimeMillis();
             network.unplug(old.host());
@@ -53,7 +53,7 @@ class MasterAddressIT extends NetworkScenario {
             workload.awaitMore(100);
             workload.finishAndCheck();
             Report.line("masterAddress, machine of the master gone: longest time between two acknowledgements "
-                    + Send.longestSilenceMs(workload.sends(), goneAtMs) + " ms");
+                    + workload.history().longestSilenceMs(goneAtMs) + " ms");
         }
     }
 
@@ -61,7 +61,7 @@ class MasterAddressIT extends NetworkScenario {
     void aFrozenMasterIsNotMissed() {
         GroupView before = cluster.awaitAllInSync();
         Broker old = cluster.master();
-        try (Workload workload = Workload.startOrdinary(cluster, NEVER_MS)) {
+        try (Load workload = Load.start(cluster, Client.producer(100, NEVER_MS))) {
             long frozenAtMs = System.currentTimeMillis();
             Fault.FROZEN.strike(old);
             cluster.awaitGroup("another master", 60, view -> view.masterEpoch() > before.masterEpoch());
@@ -71,7 +71,7 @@ class MasterAddressIT extends NetworkScenario {
             workload.awaitMore(100);
             workload.finishAndCheck();
             Report.line("masterAddress, master frozen: longest time between two acknowledgements "
-                    + Send.longestSilenceMs(workload.sends(), frozenAtMs) + " ms");
+                    + workload.history().longestSilenceMs(frozenAtMs) + " ms");
         }
     }
 

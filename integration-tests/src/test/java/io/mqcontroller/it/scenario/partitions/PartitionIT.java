@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.check.Rule;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fixtures.NetworkScenario;
-import io.mqcontroller.it.load.TwoSides;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +33,7 @@ class PartitionIT extends NetworkScenario {
         GroupView before = cluster.awaitAllInSync();
         Broker old = cluster.master();
         Broker other = other(old);
-        try (TwoSides sides = TwoSides.watch(cluster)) {
+        try (Load sides = Load.start(cluster, Client.direct())) {
             long cutAtMs = System.currentTimeMillis();
             network.cut(old.host(), controllerHosts());
             GroupView elected = cluster.awaitGroup(
@@ -46,11 +48,13 @@ class PartitionIT extends NetworkScenario {
             assertEquals(elected.masterEpoch(), after.masterEpoch());
             long steppedDownAtMs = System.currentTimeMillis();
             sides.awaitMore(other, 50);
-            sides.finish();
+            sides.stopSending();
             assertEquals(0, sides.acknowledgedSince(old, steppedDownAtMs), "the old master takes no writes any more");
-            assertFalse(sides.overlaps().isEmpty(), "both took writes: " + sides.masters());
+            assertFalse(
+                    sides.checker().violations(Rule.TWO_MASTERS).isEmpty(),
+                    "both took writes: " + sides.history().masters());
 
-            long electedMs = sides.electedAfterMs(cutAtMs, old);
+            long electedMs = sides.history().electedAfterMs(cutAtMs, old.id().orElseThrow());
             assertTrue(electedMs > HEARTBEAT_TIMEOUT_MS - 1_500, electedMs + " ms");
             sides.report(
                     "unmodified brokers, master cut off from the controllers", "elected after " + electedMs + " ms");

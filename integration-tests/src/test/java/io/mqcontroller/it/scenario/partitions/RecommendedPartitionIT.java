@@ -6,7 +6,8 @@ import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fixtures.NetworkScenario;
-import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
@@ -25,7 +26,7 @@ class RecommendedPartitionIT extends NetworkScenario {
 
     @Test
     void aPartitionedSlaveFailsNoSendAndRejoins() {
-        try (Workload workload = Workload.startOrdinary(cluster, 30_000)) {
+        try (Load workload = Load.start(cluster, Client.producer(100, 30_000))) {
             GroupView before = cluster.awaitAllInSync();
             Broker slave = other(cluster.master());
             int sentBefore = workload.sends().size();
@@ -51,7 +52,7 @@ class RecommendedPartitionIT extends NetworkScenario {
 
     @Test
     void theSlavesContinueWithoutAMasterThatTheyCannotReach() {
-        try (Workload workload = Workload.start(cluster)) {
+        try (Load workload = Load.start(cluster)) {
             GroupView before = cluster.awaitAllInSync();
             Broker old = cluster.master();
 

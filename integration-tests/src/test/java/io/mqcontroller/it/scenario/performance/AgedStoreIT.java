@@ -9,15 +9,16 @@ import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.application.ReferenceCluster;
 import io.mqcontroller.it.application.ReferenceEvent;
 import io.mqcontroller.it.broker.Broker;
-import io.mqcontroller.it.client.ClientCrowd;
+import io.mqcontroller.it.check.Checker;
+import io.mqcontroller.it.check.EventTable;
+import io.mqcontroller.it.check.Rule;
 import io.mqcontroller.it.client.DriverLauncher;
 import io.mqcontroller.it.cluster.TestCluster;
-import io.mqcontroller.it.delivery.DeliveryChecker;
-import io.mqcontroller.it.delivery.EventTable;
 import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.fixtures.Judgement;
 import io.mqcontroller.it.fixtures.Judgement.Trial;
 import io.mqcontroller.it.history.Send;
+import io.mqcontroller.it.load.Load;
 import io.mqcontroller.it.process.Folders;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -47,7 +48,7 @@ class AgedStoreIT {
                 .stores(small ->
                         new AgedStore(small.traits(), QUEUES, MESSAGES, MESSAGE_BYTES, EXPIRED_ENTRIES, small.nowMs()));
         try (ReferenceCluster cluster = ReferenceCluster.startSecured(settings);
-                ClientCrowd crowd = startCrowd(cluster);
+                Load crowd = startCrowd(cluster);
                 ReferenceApplication application =
                         cluster.startApplicationWithOwnTopicsOnly("shop", ReferenceApplication.HALF_RATE)) {
             EventRunner runner = new EventRunner(cluster, application);
@@ -57,7 +58,7 @@ class AgedStoreIT {
                     ReferenceEvent.SLAVE_KILLED,
                     runner.awaitHeadroom(),
                     runner.run("empty-replica", () -> replaceSlave(cluster)));
-            DeliveryChecker checker = application.finish();
+            Checker checker = application.finish();
 
             List<Trial> trials = List.of(kill, switchover, copy);
             Report.line("reference application, secured, on an aged store:\n"
@@ -69,15 +70,16 @@ class AgedStoreIT {
                             .isEnough())
                     .toList();
             assertEquals(List.of(), Send.failed(judged));
-            Judgement.conclude(trials, checker.violations(), application.sends(), application.deliveries());
+            Judgement.conclude(
+                    trials, checker.violations(Rule.DELIVERY), application.sends(), application.deliveries());
         }
     }
 
-    private static ClientCrowd startCrowd(ReferenceCluster cluster) {
+    private static Load startCrowd(ReferenceCluster cluster) {
         TestCluster servers = cluster.servers();
         DriverLauncher driver =
                 new DriverLauncher(servers.folder(), servers.nameServer().address(), cluster.adminClientOptions());
-        return ClientCrowd.start(driver, servers.brokers(), CLIENTS);
+        return Load.startCrowd(driver, servers.brokers(), CLIENTS);
     }
 
     private static void replaceSlave(ReferenceCluster cluster) {

@@ -8,11 +8,12 @@ import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.check.Headroom;
 import io.mqcontroller.it.client.DriverLauncher;
 import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.load.Client;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.recovery.CpuUsage;
 import io.mqcontroller.it.recovery.Disruption;
+import io.mqcontroller.it.recovery.RecoveryMeter;
 import io.mqcontroller.it.recovery.Requirement;
-import io.mqcontroller.it.recovery.SteadyLoad;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +54,7 @@ class UndiminishedLoadIT {
                 // Each change stands for an isolated fault, not for a flapping group.
                 .controllerKey("flappingBackoffMaxSeconds", "0");
         try (ReferenceCluster cluster = ReferenceCluster.startSecured(builder);
-                SteadyLoad load = loadOn(cluster)) {
+                RecoveryMeter load = loadOn(cluster)) {
             // Loading mqctl takes seconds of CPU time, which would count against the switchover.
             cluster.mqctl("group", "list");
             for (Change change : Change.values()) {
@@ -65,22 +66,22 @@ class UndiminishedLoadIT {
         assumeTrue(withoutVerdict.isEmpty(), withoutVerdict::toString);
     }
 
-    private static SteadyLoad loadOn(ReferenceCluster cluster) {
+    private static RecoveryMeter loadOn(ReferenceCluster cluster) {
         TestCluster servers = cluster.servers();
-        return new SteadyLoad(
+        return new RecoveryMeter(
                 new DriverLauncher(servers.folder(), servers.nameServer().address(), cluster.adminClientOptions()),
                 "undiminished",
                 servers.brokers(),
-                new SteadyLoad.Clients(Checkout.NEWEST_RELEASE, RATE, SteadyLoad.CALLERS, Map.of()));
+                new RecoveryMeter.Clients(Checkout.NEWEST_RELEASE, RATE, RecoveryMeter.CALLERS, Map.of()));
     }
 
-    private void run(Change change, ReferenceCluster cluster, SteadyLoad load) {
+    private void run(Change change, ReferenceCluster cluster, RecoveryMeter load) {
         cluster.servers().heal();
         load.ensureSteady();
         CpuUsage.awaitSettledCompilers(SETTLE_LIMIT);
         Headroom headroom = Headroom.await(SETTLE_LIMIT);
         Broker master = cluster.servers().master();
-        load.routeTo(master, SteadyLoad.REFRESH_INTERVAL_MS);
+        load.routeTo(master, Client.DEFAULT_ROUTE_REFRESH_MS);
 
         long eventMs = System.currentTimeMillis();
         cause(change, cluster, master);

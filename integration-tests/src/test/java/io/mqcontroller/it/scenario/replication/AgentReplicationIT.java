@@ -9,7 +9,7 @@ import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.fixtures.ClusterScenario;
 import io.mqcontroller.it.history.Send;
-import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.load.Load;
 import io.mqcontroller.it.remoting.RemotingClient;
 import java.io.IOException;
 import java.util.List;
@@ -34,7 +34,7 @@ class AgentReplicationIT extends ClusterScenario {
         GroupView before = cluster.awaitAllInSync();
         long master = before.master().orElseThrow();
         Broker slave = slaveOf(before);
-        try (Workload workload = Workload.start(cluster)) {
+        try (Load workload = Load.start(cluster)) {
             slave.process().freeze();
             long frozenMs = System.currentTimeMillis();
             GroupView alone = cluster.awaitGroup(
@@ -70,7 +70,7 @@ class AgentReplicationIT extends ClusterScenario {
         long master = before.master().orElseThrow();
         Broker slave = slaveOf(before);
         setMinInSyncReplicas(cluster.broker(master), 2);
-        try (Workload workload = Workload.start(cluster)) {
+        try (Load workload = Load.start(cluster)) {
             slave.process().kill();
             cluster.awaitGroup("the slave has left", 30, view -> view.inSync().equals(Set.of(master)));
             // What was taken in before may still be answered otherwise.
@@ -122,7 +122,7 @@ class AgentReplicationIT extends ClusterScenario {
         }
     }
 
-    private static List<Send> sinceFirstRefused(Workload workload) {
+    private static List<Send> sinceFirstRefused(Load workload) {
         return workload.sends().stream().dropWhile(send -> !isRefused(send)).toList();
     }
 

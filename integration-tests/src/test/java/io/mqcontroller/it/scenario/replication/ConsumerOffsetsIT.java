@@ -3,13 +3,16 @@ package io.mqcontroller.it.scenario.replication;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mqcontroller.it.broker.Broker;
-import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fixtures.AgentFailover;
 import io.mqcontroller.it.fixtures.ClusterScenario;
 import io.mqcontroller.it.fixtures.MembersTool;
+import io.mqcontroller.it.history.ConsumerKind;
 import io.mqcontroller.it.history.Send;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
+import io.mqcontroller.it.load.TestTopic;
 import io.mqcontroller.it.operator.AdminSession;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.remoting.RemotingClient;
@@ -17,7 +20,6 @@ import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -45,14 +47,12 @@ class ConsumerOffsetsIT extends ClusterScenario {
 
     private final Set<Received> read = new HashSet<>();
     private int batches;
-    private int consumers;
 
     private record Received(String key, int queue, long offset) {
-        static List<Received> by(ClientProcess consumer) {
-            return consumer.lines().stream()
-                    .filter(line -> line.startsWith("RECV "))
-                    .map(line -> line.split(" "))
-                    .map(part -> new Received(part[2], Integer.parseInt(part[3]), Long.parseLong(part[4])))
+        static List<Received> by(Load consumer) {
+            return consumer.deliveries().stream()
+                    .map(delivery -> new Received(
+                            delivery.key(), Integer.parseInt(delivery.queue().split("/", 2)[1]), delivery.offset()))
                     .toList();
         }
     }
@@ -75,12 +75,7 @@ class ConsumerOffsetsIT extends ClusterScenario {
     @Test
     @Order(1)
     void killedMasterTakesNoMoreThanTheLastSecondWithIt() throws InterruptedException {
-        ClientProcess.createTopic(
-                cluster.folder(),
-                cluster.nameServer().address(),
-                TOPIC,
-                4,
-                cluster.brokers().stream().map(Broker::address).toList());
+        TestTopic.create(cluster, TOPIC);
         readAll(send());
         // What is promised: an offset is on the slave a second after it was committed.
         Thread.sleep(1_000);
@@ -102,11 +97,12 @@ class ConsumerOffsetsIT extends ClusterScenario {
     void plannedSwitchOverRepeatsNothing() {
         for (int i = 0; i < 2; i++) {
             Set<String> sent = send();
-            try (ClientProcess consumer = ClientProcess.ordinaryConsumer(
-                    ownFolder(), cluster.nameServer().address(), TOPIC, READERS)) {
+            try (Load consumer = Load.start(
+                    TestTopic.of(cluster, TOPIC),
+                    Client.consumer(READERS, ConsumerKind.PUSH, Client.DEFAULT_ROUTE_REFRESH_MS))) {
                 awaitReceived(consumer, sent);
                 switchOver();
-                consumer.finish();
+                consumer.stop();
                 assertNothingAgain(consumer);
             }
             readAll(send());
@@ -174,41 +170,32 @@ class ConsumerOffsetsIT extends ClusterScenario {
 
     /** Keys of what is in the topic now and was not before. */
     private Set<String> send() {
-        try (ClientProcess producer = ClientProcess.ordinaryProducer(
-                cluster.folder(), cluster.nameServer().address(), TOPIC, "batch" + ++batches, 200, 100)) {
+        try (Load producer = Load.start(
+                TestTopic.of(cluster, TOPIC), Client.producer(200, 100).with("keys", "batch" + ++batches))) {
             cluster.await(
                     "messages are acknowledged",
                     60,
                     () -> acknowledged(producer).size() >= MESSAGES);
-            producer.finish();
+            producer.stop();
             return acknowledged(producer);
         }
     }
 
-    private static Set<String> acknowledged(ClientProcess producer) {
-        return Send.parse(producer.lines()).stream()
-                .filter(Send::isAcknowledged)
-                .map(Send::key)
-                .collect(Collectors.toCollection(TreeSet::new));
+    private static Set<String> acknowledged(Load producer) {
+        return producer.history().acknowledged().stream().map(Send::key).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** A consumer of the group gets these, and nothing that the group had before; then it ends. */
     private void readAll(Set<String> sent) {
-        try (ClientProcess consumer =
-                ClientProcess.consumer(ownFolder(), cluster.nameServer().address(), TOPIC, READERS)) {
+        try (Load consumer = Load.start(TestTopic.of(cluster, TOPIC), Client.consumer(READERS))) {
             awaitReceived(consumer, sent);
-            consumer.finish();
+            consumer.stop();
             assertNothingAgain(consumer);
         }
         commitWhatWasRead();
     }
 
-    /** Consumers of one group have one name, and their reports would be one. */
-    private Path ownFolder() {
-        return cluster.folder().resolve("consumer" + ++consumers);
-    }
-
-    private void awaitReceived(ClientProcess consumer, Set<String> sent) {
+    private void awaitReceived(Load consumer, Set<String> sent) {
         cluster.await(
                 "all is received",
                 60,
@@ -219,7 +206,7 @@ class ConsumerOffsetsIT extends ClusterScenario {
     }
 
     /** Not by keys alone: a send that was not acknowledged may be stored all the same, and one that was repeated twice. */
-    private void assertNothingAgain(ClientProcess consumer) {
+    private void assertNothingAgain(Load consumer) {
         List<Received> again = new ArrayList<>();
         for (Received message : Received.by(consumer)) {
             if (!read.add(message)) {

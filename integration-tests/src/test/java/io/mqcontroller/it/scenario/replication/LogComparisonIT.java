@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
-import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fixtures.ClusterScenario;
-import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.load.Load;
+import io.mqcontroller.it.load.TestTopic;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.operator.OperatorCommand.Result;
 import java.io.IOException;
@@ -31,7 +31,7 @@ class LogComparisonIT extends ClusterScenario {
     private static final String DAMAGED = "this log is damaged: ";
     private static final String REPAIRED = "this log is repaired: ";
 
-    private Workload workload;
+    private Load workload;
     /** Offsets and file numbers count from here, where the test's messages begin. */
     private long begin;
 
@@ -47,15 +47,11 @@ class LogComparisonIT extends ClusterScenario {
     @BeforeAll
     void write() {
         begin = cluster.master().commitLog().end();
-        workload = Workload.start(cluster);
+        workload = Load.start(cluster);
         workload.awaitMore(200);
-        ClientProcess.createTopic(
-                cluster.folder(),
-                cluster.nameServer().address(),
-                "much",
-                1,
-                List.of(cluster.master().address()));
-        ClientProcess.fill(cluster.folder(), cluster.nameServer().address(), "much", 20);
+        TestTopic.of(cluster, "much")
+                .create(1, List.of(cluster.master().address()))
+                .fill(20);
     }
 
     @AfterAll
@@ -125,7 +121,7 @@ class LogComparisonIT extends ClusterScenario {
         Result compared = mqctl("group", "compare", TestCluster.GROUP, "--full");
 
         assertEquals(1, compared.exitCode(), compared::toString);
-        ClientProcess.fill(cluster.folder(), cluster.nameServer().address(), "much", 20);
+        TestTopic.of(cluster, "much").fill(20);
         assertEquals(before.setEpoch(), cluster.awaitAllInSync().setEpoch());
     }
 

@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.aged.AgedStore;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
-import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.client.QueueClient;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.fixtures.ClusterScenario;
+import io.mqcontroller.it.load.TestTopic;
 import io.mqcontroller.it.operator.OperatorCommand;
 import java.io.IOException;
 import java.util.List;
@@ -115,16 +115,11 @@ class ReplicaJoinIT extends ClusterScenario {
     }
 
     private void createTopic() {
-        ClientProcess.createTopic(
-                cluster.folder(),
-                cluster.nameServer().address(),
-                "much",
-                4,
-                List.of(cluster.master().address()));
+        TestTopic.of(cluster, "much").create(4, List.of(cluster.master().address()));
     }
 
     private void write(int mebibytes) {
-        ClientProcess.fill(cluster.folder(), cluster.nameServer().address(), "much", mebibytes);
+        TestTopic.of(cluster, "much").fill(mebibytes);
     }
 
     private Broker join(Map<String, String> keys, String what) {

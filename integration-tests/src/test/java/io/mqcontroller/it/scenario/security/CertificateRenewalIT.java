@@ -7,8 +7,8 @@ import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.application.ReferenceCluster;
 import io.mqcontroller.it.application.ShortTimers;
 import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.check.Rule;
 import io.mqcontroller.it.cluster.TestCluster;
-import io.mqcontroller.it.delivery.Check;
 import io.mqcontroller.it.process.ManagedProcess;
 import java.nio.file.Files;
 import java.util.List;
@@ -83,7 +83,7 @@ class CertificateRenewalIT {
                     () -> Files.readString(master.home().resolve("logs/rocketmqlogs/companion.log"))
                             .contains("master is "));
 
-            assertEquals(List.of(), application.finish().violations(Check.LOST, Check.REORDERED, Check.PHANTOM));
+            assertEquals(List.of(), application.finish().violations(Rule.LOST, Rule.REORDERED, Rule.PHANTOM));
         }
     }
 

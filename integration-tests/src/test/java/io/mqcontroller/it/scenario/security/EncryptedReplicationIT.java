@@ -7,8 +7,8 @@ import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.application.ReferenceCluster;
 import io.mqcontroller.it.application.ShortTimers;
 import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.check.Rule;
 import io.mqcontroller.it.cluster.TestCluster;
-import io.mqcontroller.it.delivery.Check;
 import io.mqcontroller.it.fixtures.GroupOperator;
 import io.mqcontroller.it.fixtures.ReplicationCapture;
 import io.mqcontroller.it.process.ManagedProcess;
@@ -52,7 +52,7 @@ class EncryptedReplicationIT {
             ReplicationCapture.Content seen = capture.finish();
             assertEquals(0, seen.bodies());
             assertTrue(seen.bytes() > 100L * application.sends().size(), seen::toString);
-            assertEquals(List.of(), application.finish().violations(Check.LOST, Check.REORDERED, Check.PHANTOM));
+            assertEquals(List.of(), application.finish().violations(Rule.LOST, Rule.REORDERED, Rule.PHANTOM));
 
             // The open connections stay, so only the probes can notice.
             expireCertificate(servers);

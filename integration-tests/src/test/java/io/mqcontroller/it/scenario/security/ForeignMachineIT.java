@@ -15,7 +15,7 @@ import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fault.Network;
 import io.mqcontroller.it.fault.WallClocks;
 import io.mqcontroller.it.fixtures.Rejections;
-import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.load.Load;
 import io.mqcontroller.it.operator.AdminTool;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.process.Checkout;
@@ -210,7 +210,7 @@ class ForeignMachineIT {
                 90,
                 view -> slave.address().equals(view.addresses().get(id)));
         cluster.awaitAllInSync();
-        try (Workload workload = Workload.start(cluster)) {
+        try (Load workload = Load.start(cluster)) {
             workload.finishAndCheck();
         }
         cluster.awaitSameLog(slave, cluster.master(), 60);

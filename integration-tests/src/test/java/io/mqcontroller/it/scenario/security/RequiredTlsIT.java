@@ -7,8 +7,9 @@ import io.mqcontroller.it.application.ReferenceCluster;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.client.DriverLauncher;
 import io.mqcontroller.it.cluster.TestCluster;
-import io.mqcontroller.it.history.Send;
-import io.mqcontroller.it.process.ManagedProcess;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
+import io.mqcontroller.it.load.TestTopic;
 import io.mqcontroller.it.remoting.RemotingClient;
 import java.io.IOException;
 import java.util.List;
@@ -52,13 +53,11 @@ class RequiredTlsIT {
                     new DriverLauncher(servers.folder(), servers.nameServer().address(), cluster.adminClientOptions());
             driver.createTopic(TOPIC, List.of(servers.master()));
             try (RemotingClient plain = new RemotingClient(lax);
-                    ManagedProcess producer = driver.start(
-                            "producer",
-                            "5.5.1",
-                            List.of("-Xmx96m", "-XX:TieredStopAtLevel=1"),
-                            "send",
-                            TOPIC,
-                            List.of("m", "rate=5", "pollNameServerInterval=3600000"))) {
+                    Load producer = Load.start(
+                            new TestTopic(driver, TOPIC),
+                            Client.producer(5, 3_600_000)
+                                    .ofRelease("5.5.1")
+                                    .inJvm(List.of("-Xmx96m", "-XX:TieredStopAtLevel=1")))) {
                 call(plain);
                 awaitDoctor(
                         cluster,
@@ -71,8 +70,7 @@ class RequiredTlsIT {
                 servers.await(
                         "the producer continues",
                         60,
-                        () -> Send.parse(producer.lines()).stream()
-                                .anyMatch(send -> send.isAcknowledged() && send.startMs() > killedMs));
+                        () -> !producer.history().acknowledgedSince(killedMs).isEmpty());
             }
 
             servers.nameServer().addJvmOption(PERMISSIVE);

@@ -11,7 +11,7 @@ import io.mqcontroller.it.controller.ControllerCluster;
 import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fixtures.Stranger;
-import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.load.Load;
 import io.mqcontroller.it.operator.AdminTool;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.process.Checkout;
@@ -58,7 +58,7 @@ class SecurityIT {
             certificates.join();
             GroupView before = cluster.awaitAllInSync();
             assertEquals(cluster.brokers().get(0), cluster.master(), "the broker with the agent is master");
-            try (Workload workload = Workload.start(cluster)) {
+            try (Load workload = Load.start(cluster)) {
                 requireLogins(cluster);
                 cluster.await("strangers are refused", 60, () -> strangersElectionIsRefused(cluster));
                 assertEquals(
@@ -189,7 +189,7 @@ class SecurityIT {
     }
 
     /** After each transfer the agent needs a TLS handshake with the new leader. */
-    private void transferLeadershipRepeatedly(TestCluster cluster, Workload workload) {
+    private void transferLeadershipRepeatedly(TestCluster cluster, Load workload) {
         String own = cluster.folder().resolve("controllers/n0.conf").toString();
         OperatorCommand tool =
                 new OperatorCommand(folder, cluster.controllers().nodes().get(0).address());

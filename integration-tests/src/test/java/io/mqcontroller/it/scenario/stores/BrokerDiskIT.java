@@ -3,7 +3,8 @@ package io.mqcontroller.it.scenario.stores;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.fault.Disks;
-import io.mqcontroller.it.load.TwoSides;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -29,15 +30,15 @@ class BrokerDiskIT {
             Broker master = cluster.brokers().get(0);
             disks.mountAt(master.store());
             cluster.heal();
-            try (TwoSides sides = TwoSides.watch(cluster, SENDS_PER_S, LARGE_BYTES)) {
+            try (Load sides = Load.start(
+                    cluster, Client.direct().with("rate", SENDS_PER_S).with("largeBytes", LARGE_BYTES))) {
                 disks.fill(master.store());
                 int enough = sides.sends(master).size() + 3 * SENDS_PER_S;
                 cluster.await("more is sent", 60, () -> sides.sends(master).size() > enough);
                 disks.makeRoom(master.store());
                 sides.awaitMore(master, 50);
 
-                sides.finish();
-                sides.checkNothingLost();
+                sides.finishAndCheck();
             } finally {
                 master.close();
             }

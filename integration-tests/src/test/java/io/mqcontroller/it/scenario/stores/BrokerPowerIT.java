@@ -8,8 +8,8 @@ import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fault.Disks;
 import io.mqcontroller.it.history.Send;
-import io.mqcontroller.it.load.DirectLoad;
-import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
 import io.mqcontroller.raft.process.Strace;
 import java.io.IOException;
 import java.util.List;
@@ -35,7 +35,7 @@ class BrokerPowerIT {
                 Disks disks = new Disks()) {
             cluster.brokers().forEach(broker -> disks.mountAt(broker.store()));
             cluster.heal();
-            try (Workload workload = Workload.start(cluster)) {
+            try (Load workload = Load.start(cluster)) {
                 Broker master = cluster.master();
                 disks.cutPower(master.store(), master.processes());
                 workload.awaitMore(50);
@@ -71,7 +71,7 @@ class BrokerPowerIT {
             Broker master = cluster.master();
             Broker slave = cluster.brokers().get(1 - cluster.brokers().indexOf(master));
             long slaveId = slave.id().orElseThrow();
-            try (DirectLoad load = DirectLoad.start(cluster)) {
+            try (Load load = Load.start(cluster, Client.patientDirect())) {
                 Strace slowDisk = Strace.attachToMappedSyncs(slave.process().pid(), "delay_enter=300ms:when=1+");
                 try (slowDisk) {
                     load.awaitMore(20);
@@ -79,14 +79,14 @@ class BrokerPowerIT {
                     disks.cutPower(slave.store(), slave.processes());
                     disks.cutPower(master.store(), master.processes());
                 }
-                List<Send> sends = load.finish();
+                load.stopSending();
 
                 cluster.brokers().forEach(broker -> disks.restorePower(broker.store()));
                 cluster.controllers().startAll();
                 slave.start();
                 cluster.awaitGroup("the slave is elected", 90, view -> view.isMaster(slaveId));
                 cluster.heal();
-                assertEquals(List.of(), load.lost(sends));
+                load.finishAndCheck();
             } finally {
                 cluster.brokers().forEach(Broker::close);
             }
@@ -111,7 +111,7 @@ class BrokerPowerIT {
             disks.mountAt(master.store());
             cluster.heal();
             List<ProcessHandle> processes = master.processes();
-            try (DirectLoad load = DirectLoad.start(cluster)) {
+            try (Load load = Load.start(cluster, Client.patientDirect())) {
                 disks.fail(master.store());
                 cluster.await("it has noticed", 30, () -> master.hasLogged("its store cannot be written"));
                 long noticedMs = System.currentTimeMillis();

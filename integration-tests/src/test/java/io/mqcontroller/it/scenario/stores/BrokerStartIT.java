@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
-import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.load.TestTopic;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Host;
 import java.io.IOException;
@@ -62,12 +62,7 @@ class BrokerStartIT {
             List<Path> damaged = List.of(slave.store().resolve("brokerIdentity"), topics);
             // A file has a backup when it was written twice.
             for (String topic : List.of("first", "second")) {
-                ClientProcess.createTopic(
-                        cluster.folder(),
-                        cluster.nameServer().address(),
-                        topic,
-                        4,
-                        List.of(cluster.master().address()));
+                TestTopic.of(cluster, topic).create(4, List.of(cluster.master().address()));
                 cluster.await(
                         "the slave has it on its disk",
                         60,

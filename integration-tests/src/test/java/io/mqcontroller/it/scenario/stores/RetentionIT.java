@@ -5,10 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.application.ReferenceCluster;
 import io.mqcontroller.it.broker.Broker;
-import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.fault.Disks;
-import io.mqcontroller.it.history.Stored;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
+import io.mqcontroller.it.load.TestTopic;
 import io.mqcontroller.it.operator.AdminSession;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -103,27 +104,25 @@ class RetentionIT {
     }
 
     private static void abandonBacklog(TestCluster servers) {
-        String nameServer = servers.nameServer().address();
-        List<String> addresses = servers.brokers().stream().map(Broker::address).toList();
-        ClientProcess.createTopic(servers.folder(), nameServer, TOPIC, 4, addresses);
+        TestTopic topic = TestTopic.create(servers, TOPIC);
         send(servers, CONSUMED_MIB);
-        try (ClientProcess consumer = ClientProcess.consumer(servers.folder(), nameServer, TOPIC, GROUP)) {
+        try (Load consumer = Load.start(topic, Client.consumer(GROUP))) {
             servers.await(
-                    "the group has read", 60, () -> consumer.receivedAtMs().size() == CONSUMED_MIB);
-            consumer.finish();
+                    "the group has read",
+                    60,
+                    () -> consumer.history().receivedAtMs().size() == CONSUMED_MIB);
+            consumer.stop();
         }
         send(servers, BACKLOG_MIB);
     }
 
     /** Each message has 1 MiB. */
     private static void send(TestCluster servers, int messages) {
-        ClientProcess.fill(servers.folder(), servers.nameServer().address(), TOPIC, messages);
+        TestTopic.of(servers, TOPIC).fill(messages);
     }
 
     private static long readable(TestCluster servers) {
-        return Stored.parse(ClientProcess.read(
-                        servers.folder(), servers.nameServer().address(), TOPIC))
-                .size();
+        return TestTopic.of(servers, TOPIC).read().size();
     }
 
     private static void expire(Broker broker) throws IOException {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.cluster.TestCluster;
-import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.load.Load;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ class StoreVolumesIT {
                         .controllers(1)
                         .agents(2)
                         .start();
-                Workload workload = Workload.start(cluster)) {
+                Load workload = Load.start(cluster)) {
             workload.awaitMore(200);
             Broker master = cluster.master();
             Broker slave = cluster.brokers().get(1 - cluster.brokers().indexOf(master));

@@ -5,10 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.NameServer;
-import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.controller.ControllerCluster;
 import io.mqcontroller.it.controller.ControllerKind;
-import io.mqcontroller.it.history.Send;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
+import io.mqcontroller.it.load.TestTopic;
 import io.mqcontroller.it.operator.AdminTool;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Folders;
@@ -55,7 +56,7 @@ class CompatibilityTableIT {
         private final String group;
         private final boolean controlled;
         private final List<Broker> brokers = new ArrayList<>();
-        private ClientProcess producer;
+        private Load producer;
 
         Row(String group, String version, String controllers) {
             this.group = group;
@@ -86,29 +87,25 @@ class CompatibilityTableIT {
         void startProducer() {
             // A group's own name is a system topic, and a slave without a controller takes none.
             String topic = "to-" + group;
-            ClientProcess.createTopic(
-                    folder,
-                    nameServer.address(),
-                    topic,
-                    4,
-                    brokers.stream()
-                            .limit(controlled ? brokers.size() : 1)
-                            .map(Broker::address)
-                            .toList());
-            producer = ClientProcess.producer(folder, nameServer.address(), topic, topic, 50, 500);
+            TestTopic.of(folder, nameServer.address(), topic)
+                    .create(
+                            4,
+                            brokers.stream()
+                                    .limit(controlled ? brokers.size() : 1)
+                                    .map(Broker::address)
+                                    .toList());
+            producer = Load.start(TestTopic.of(folder, nameServer.address(), topic), Client.singleAttempt(50, 500));
             await(group + ": messages flow", () -> acknowledgedSince(0) > 20);
         }
 
         long acknowledgedSince(long timeMs) {
-            return Send.parse(producer.lines()).stream()
-                    .filter(send -> send.isAcknowledged() && send.startMs() > timeMs)
-                    .count();
+            return producer.history().acknowledgedSince(timeMs).size();
         }
 
         @Override
         public void close() {
             if (producer != null) {
-                producer.process().close();
+                producer.close();
             }
             brokers.forEach(Broker::close);
         }

@@ -11,7 +11,8 @@ import io.mqcontroller.it.fault.Network;
 import io.mqcontroller.it.fixtures.AgentFailover;
 import io.mqcontroller.it.fixtures.Rejections;
 import io.mqcontroller.it.history.Send;
-import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.process.Host;
 import io.mqcontroller.it.process.Patience;
@@ -57,7 +58,7 @@ class ProtectedUpgradeIT {
             Path snapshot = cluster.folder().resolve("snapshot");
             assertSucceeds(stranger.run(TIMEOUT, "config", "show"));
 
-            try (Workload workload = Workload.startOrdinary(cluster, ROUTE_POLL_MS)) {
+            try (Load workload = Load.start(cluster, Client.producer(100, ROUTE_POLL_MS))) {
                 cluster.controllers()
                         .configure(TestCluster.TRUSTED_HOSTS, network.hub().address());
                 // The line must not stop a controller that restarts before its upgrade, or after a rollback.
@@ -94,7 +95,7 @@ class ProtectedUpgradeIT {
         }
     }
 
-    private static void restart(TestCluster cluster, ControllerNode node, Product release, Workload workload) {
+    private static void restart(TestCluster cluster, ControllerNode node, Product release, Load workload) {
         node.process().terminate(30);
         node.use(release);
         cluster.controllers().start(node);

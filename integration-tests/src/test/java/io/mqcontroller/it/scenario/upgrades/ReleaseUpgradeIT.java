@@ -6,7 +6,8 @@ import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.fixtures.AgentFailover;
 import io.mqcontroller.it.history.Send;
-import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
 import io.mqcontroller.it.process.Checkout;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ class ReleaseUpgradeIT {
                         .agents(2)
                         .brokerKey("relaySendsAtStopMillis", AgentFailover.RELAY_AT_STOP_MS)
                         .start();
-                Workload workload = Workload.startOrdinary(cluster, ROUTE_POLL_MS)) {
+                Load workload = Load.start(cluster, Client.producer(100, ROUTE_POLL_MS))) {
             Broker master = cluster.master();
             Broker slave = cluster.brokers().stream()
                     .filter(broker -> broker != master)

@@ -7,13 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
-import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.ControllerCluster;
 import io.mqcontroller.it.controller.ControllerKind;
 import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.history.Stored;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
+import io.mqcontroller.it.load.TestTopic;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.process.Folders;
 import io.mqcontroller.it.remoting.Json;
@@ -83,8 +85,7 @@ class ReleasedStoresIT {
             GroupView group = cluster.awaitAllInSync();
             assertEquals(Set.of(1L, 2L), group.inSync());
             assertTrue(group.masterEpoch() >= reportedMasterEpoch(files), group::toString);
-            List<Stored> messages = Stored.parse(
-                    ClientProcess.read(cluster.folder(), cluster.nameServer().address(), TOPIC));
+            List<Stored> messages = TestTopic.of(cluster, TOPIC).read();
             assertEquals(450, messages.size());
             assertEquals(
                     450,
@@ -136,14 +137,13 @@ class ReleasedStoresIT {
     }
 
     private static void assertReaderResumes(TestCluster cluster, Set<String> unread) {
-        try (ClientProcess reader =
-                ClientProcess.consumer(cluster.folder(), cluster.nameServer().address(), TOPIC, "reader")) {
+        try (Load reader = Load.start(TestTopic.of(cluster, TOPIC), Client.consumer("reader"))) {
             cluster.await(
                     "the consumer has its unread messages",
                     60,
-                    () -> reader.receivedAtMs().keySet().containsAll(unread));
-            reader.finish();
-            assertEquals(unread, reader.receivedAtMs().keySet());
+                    () -> reader.history().receivedAtMs().keySet().containsAll(unread));
+            reader.stop();
+            assertEquals(unread, reader.history().receivedAtMs().keySet());
         }
     }
 

@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
+import io.mqcontroller.it.check.Rule;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.history.Send;
-import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.operator.OperatorCommand.Result;
 import io.mqcontroller.it.process.Checkout;
@@ -49,7 +51,7 @@ class RollingUpgradeIT {
     @Test
     void noSendFailsAndNothingIsLost() throws IOException {
         start(0);
-        try (Workload workload = Workload.startOrdinary(cluster, POLL_MS)) {
+        try (Load workload = Load.start(cluster, Client.producer(100, POLL_MS))) {
             for (String machine : MACHINES) {
                 upgrade(machine);
                 workload.awaitMore(200);
@@ -71,7 +73,7 @@ class RollingUpgradeIT {
     void preferredMastersComeBackByThemselves() throws IOException {
         start(5_000);
         cluster.await("every master is where it belongs", 120, this::areMastersAtHome);
-        try (Workload workload = Workload.startOrdinary(cluster, POLL_MS)) {
+        try (Load workload = Load.start(cluster, Client.producer(100, POLL_MS))) {
             for (String machine : MACHINES) {
                 upgrade(machine);
                 workload.awaitMore(200);
@@ -81,17 +83,17 @@ class RollingUpgradeIT {
         }
     }
 
-    private void finish(Workload workload, String title) throws IOException {
+    private void finish(Load workload, String title) throws IOException {
         workload.awaitMore(200);
         try {
-            workload.finishAndCheckAcrossGroups();
+            workload.finishAndCheck(Rule.LOST);
         } catch (AssertionError e) {
             // Whether all elections were planned ones is what one asks first.
             throw new AssertionError(mqctl.run("events", "--limit", "200") + "\n" + e.getMessage(), e);
         }
         Report.line(title + " of " + GROUPS.size() + " groups on " + MACHINES.size()
                 + " machines: longest time between two acknowledgements "
-                + Send.longestSilenceMs(workload.sends(), 0) + " ms");
+                + workload.history().longestSilenceMs(0) + " ms");
         assertEquals(
                 List.of(),
                 workload.sends().stream()

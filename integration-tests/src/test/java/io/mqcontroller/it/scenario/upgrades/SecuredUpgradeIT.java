@@ -7,16 +7,17 @@ import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.application.ReferenceCluster;
 import io.mqcontroller.it.application.ShortTimers;
 import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.check.Rule;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.ControllerClient;
 import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.controller.GroupView;
-import io.mqcontroller.it.delivery.Check;
 import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.fixtures.AgentFailover;
 import io.mqcontroller.it.fixtures.ReplicationCapture;
 import io.mqcontroller.it.fixtures.Stranger;
-import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.load.Client;
+import io.mqcontroller.it.load.Load;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.process.Product;
 import java.io.IOException;
@@ -80,9 +81,9 @@ class SecuredUpgradeIT {
             // A retry can repeat a message.
             assertEquals(
                     List.of(),
-                    application.finish().violations().stream()
-                            .filter(found -> found.check() != Check.REPEATED)
-                            .filter(found -> found.check() != Check.FAILED_SEND || found.atMs() >= beganMs)
+                    application.finish().violations(Rule.DELIVERY).stream()
+                            .filter(found -> found.rule() != Rule.REPEATED)
+                            .filter(found -> found.rule() != Rule.FAILED_SEND || found.atMs() >= beganMs)
                             .toList());
             application.awaitEachKind();
             Report.line(
@@ -163,7 +164,7 @@ class SecuredUpgradeIT {
             cluster.controllers().nodes().forEach(node -> node.use(PREVIOUS));
             cluster.brokers().forEach(broker -> broker.use(PREVIOUS));
             cluster.heal();
-            try (Workload workload = Workload.startOrdinary(cluster, 2_000)) {
+            try (Load workload = Load.start(cluster, Client.producer(100, 2_000))) {
                 cluster.await("authentication is enforced", 60, () -> rejectsStrangers(leader()));
                 GroupView before = cluster.awaitAllInSync();
                 restartControllers(Product.underTest(), workload);
@@ -180,14 +181,14 @@ class SecuredUpgradeIT {
     }
 
     /** A follower goes first and last, so that each build leads the other or follows it. */
-    private void restartControllers(Product release, Workload workload) {
+    private void restartControllers(Product release, Load workload) {
         List<ControllerNode> left = new ArrayList<>(cluster.controllers().nodes());
         restart(release, cluster.controllers().followerOf(leader()), left, workload);
         restart(release, leader(), left, workload);
         restart(release, left.get(0), left, workload);
     }
 
-    private void restart(Product release, ControllerNode node, List<ControllerNode> left, Workload workload) {
+    private void restart(Product release, ControllerNode node, List<ControllerNode> left, Load workload) {
         long expectedTerm = term() + (node == leader() ? 1 : 0);
         node.process().terminate(30);
         node.use(release);
@@ -198,7 +199,7 @@ class SecuredUpgradeIT {
         assertEquals(expectedTerm, term(), cluster::describe);
     }
 
-    private void restartBrokers(Product release, Workload workload, GroupView before) {
+    private void restartBrokers(Product release, Load workload, GroupView before) {
         Broker master = cluster.master();
         Broker slave = cluster.brokers().get(1 - cluster.brokers().indexOf(master));
         restart(release, slave, workload);
@@ -222,7 +223,7 @@ class SecuredUpgradeIT {
         assertEquals(slave, cluster.master());
     }
 
-    private void restart(Product release, Broker broker, Workload workload) {
+    private void restart(Product release, Broker broker, Load workload) {
         broker.process().terminate(60);
         broker.use(release);
         broker.start();

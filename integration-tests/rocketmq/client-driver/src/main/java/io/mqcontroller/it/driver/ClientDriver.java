@@ -8,7 +8,6 @@ import io.mqcontroller.it.driver.queue.QueueCommand;
 import io.mqcontroller.it.driver.read.ConsumeCommand;
 import io.mqcontroller.it.driver.read.PollCommand;
 import io.mqcontroller.it.driver.read.ReadCommand;
-import io.mqcontroller.it.driver.send.DirectCommand;
 import io.mqcontroller.it.driver.send.KindsCommand;
 import io.mqcontroller.it.driver.send.SendCommand;
 import java.util.Arrays;
@@ -20,8 +19,7 @@ import java.util.Arrays;
  * <pre>
  * READY
  * SEND start end ok|unknown|refused key queue offset detail
- * RECV time key queue offset group
- * DELIVERY start end consumer instance key group/queue
+ * DELIVERY start end consumer instance key group/queue offset
  * MESSAGE queue offset key
  * RESULT round kind status|error
  * ROUTE master
@@ -32,7 +30,7 @@ public final class ClientDriver {
     private ClientDriver() {}
 
     /**
-     * First argument: {@code topic}, {@code send}, {@code kinds}, {@code crowd}, {@code direct},
+     * First argument: {@code topic}, {@code send}, {@code kinds}, {@code crowd},
      * {@code consume}, {@code read}, {@code application}, {@code queue}, {@code admin}, {@code errands};
      * then its own.
      */
@@ -57,7 +55,7 @@ public final class ClientDriver {
             case "kinds" -> KindsCommand.run(rest);
             case "crowd" -> CrowdCommand.run(rest);
             case "poll" -> PollCommand.run(rest);
-            case "direct" -> DirectCommand.run(rest);
+
             case "consume" -> ConsumeCommand.run(rest);
             case "read" -> ReadCommand.run(rest);
             case "application" -> ApplicationCommand.run(rest);
@@ -66,7 +64,7 @@ public final class ClientDriver {
             case "errands" -> ErrandsCommand.run(ClientDriver::run);
             default ->
                 throw new IllegalArgumentException(
-                        "usage: topic|send|kinds|crowd|direct|consume|read|application|queue|admin|errands ...");
+                        "usage: topic|send|kinds|crowd|consume|read|application|queue|admin|errands ...");
         }
     }
 }

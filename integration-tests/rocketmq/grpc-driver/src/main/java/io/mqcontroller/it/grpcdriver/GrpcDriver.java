@@ -28,7 +28,7 @@ import org.apache.rocketmq.client.apis.producer.Producer;
  *
  * <pre>
  * SEND start end ok|unknown key -1 -1 detail
- * RECV time key simple|push
+ * DELIVERY time time SIMPLE|PUSH|ORDERLY 1 key sequence -1
  * </pre>
  */
 public final class GrpcDriver {
@@ -101,7 +101,7 @@ public final class GrpcDriver {
                     .setClientConfiguration(configuration)
                     .setConsumerGroup(topic + "-push")
                     .setSubscriptionExpressions(subscription)
-                    .setMessageListener(GrpcDriver::onPush)
+                    .setMessageListener(this::onPush)
                     .build();
         }
         repeat(() -> send(producer));
@@ -112,7 +112,7 @@ public final class GrpcDriver {
                 .setClientConfiguration(configuration)
                 .setConsumerGroup(topic + "-push")
                 .bindTopic(topic)
-                .setMessageListener(GrpcDriver::onPush)
+                .setMessageListener(this::onPush)
                 .build();
         for (int number = 0; number < SEQUENCES; number++) {
             consumer.subscribeLite(sequenceOf(number));
@@ -123,8 +123,8 @@ public final class GrpcDriver {
         return "sequence" + number % SEQUENCES;
     }
 
-    private static ConsumeResult onPush(MessageView message) {
-        report(message, "push");
+    private ConsumeResult onPush(MessageView message) {
+        report(message, type == TopicType.NORMAL ? "PUSH" : "ORDERLY");
         return ConsumeResult.SUCCESS;
     }
 
@@ -151,7 +151,7 @@ public final class GrpcDriver {
     private static void receive(SimpleConsumer consumer) {
         try {
             for (MessageView message : consumer.receive(BATCH, INVISIBLE)) {
-                report(message, "simple");
+                report(message, "SIMPLE");
                 consumer.ack(message);
             }
         } catch (ClientException | RuntimeException e) {
@@ -160,8 +160,10 @@ public final class GrpcDriver {
     }
 
     private static void report(MessageView message, String consumer) {
-        System.out.println("RECV " + System.currentTimeMillis() + " " + StandardCharsets.UTF_8.decode(message.getBody())
-                + " " + consumer);
+        String key = StandardCharsets.UTF_8.decode(message.getBody()).toString();
+        String sequence = sequenceOf(Long.parseLong(key.substring(key.lastIndexOf('-') + 1)));
+        long nowMs = System.currentTimeMillis();
+        System.out.println("DELIVERY " + nowMs + " " + nowMs + " " + consumer + " 1 " + key + " " + sequence + " -1");
     }
 
     private void repeat(Runnable step) {

@@ -93,7 +93,7 @@ final class Consumers {
             // The client falls back to pulls silently. That must not pass as a working pop consumer.
             CommandReport.line("NOT_POPPED " + message.getKeys());
         } else {
-            report(pop ? "POP" : "PUSH", 1, System.currentTimeMillis(), message);
+            CommandReport.delivery(pop ? "POP" : "PUSH", 1, System.currentTimeMillis(), message);
         }
         if (!pop && Kind.valueOf(message.getTags()) == Kind.REQUEST) {
             reply(message);
@@ -131,7 +131,7 @@ final class Consumers {
             Thread.currentThread().interrupt();
             return ConsumeOrderlyStatus.SUSPEND_CURRENT_QUEUE_A_MOMENT;
         }
-        report("ORDERLY", instance, startMs, message);
+        CommandReport.delivery("ORDERLY", instance, startMs, message);
         return ConsumeOrderlyStatus.SUCCESS;
     }
 
@@ -151,12 +151,8 @@ final class Consumers {
 
     private static void poll(DefaultLitePullConsumer consumer) {
         while (consumer.isRunning()) {
-            consumer.poll().forEach(message -> report("LITE_PULL", 1, System.currentTimeMillis(), message));
+            consumer.poll()
+                    .forEach(message -> CommandReport.delivery("LITE_PULL", 1, System.currentTimeMillis(), message));
         }
-    }
-
-    private static void report(String consumer, int instance, long startMs, MessageExt message) {
-        CommandReport.line("DELIVERY " + startMs + " " + System.currentTimeMillis() + " " + consumer + " " + instance
-                + " " + message.getKeys() + " " + message.getBrokerName() + "/" + message.getQueueId());
     }
 }

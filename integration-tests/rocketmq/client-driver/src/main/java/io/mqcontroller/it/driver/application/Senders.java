@@ -89,7 +89,7 @@ final class Senders {
             outcome = "unknown " + key + " -1 -1 "
                     + rootCause(e).toString().lines().findFirst().orElse("");
         }
-        CommandReport.line("SEND " + startMs + " " + System.currentTimeMillis() + " " + outcome);
+        CommandReport.send(startMs, outcome);
     }
 
     private static Throwable rootCause(Throwable failure) {

@@ -2,6 +2,7 @@ package io.mqcontroller.it.driver.read;
 
 import io.mqcontroller.it.driver.auth.Credentials;
 import io.mqcontroller.it.driver.report.CommandReport;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyStatus;
@@ -13,7 +14,7 @@ import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.MessageExt;
 
 /**
- * {@code consume NAMESRV TOPIC GROUP [POLL_MS [orderly|pop]]}: a push consumer from the first message on, that asks the name server
+ * {@code consume NAMESRV TOPIC GROUP [POLL_MS [PUSH|ORDERLY|POP]]}: a push consumer from the first message on, that asks the name server
  * so often; each queue in order, or with the broker as the one who shares the messages out.
  */
 public final class ConsumeCommand {
@@ -54,27 +55,26 @@ public final class ConsumeCommand {
         consumer.setConsumeThreadMin(1);
         consumer.setConsumeThreadMax(2);
         consumer.subscribe(args[1], "*");
-        String mode = args.length > 4 ? args[4] : "";
-        if (mode.equals("pop")) {
+        String kind = args.length > 4 ? args[4] : "PUSH";
+        if (kind.equals("POP")) {
             // The client 4.9 lacks this setter.
             consumer.setClientRebalance(false);
         }
-        if (mode.equals("orderly")) {
+        if (kind.equals("ORDERLY")) {
             consumer.registerMessageListener((MessageListenerOrderly) (messages, context) -> {
-                messages.forEach(ConsumeCommand::report);
+                report(kind, messages);
                 return ConsumeOrderlyStatus.SUCCESS;
             });
         } else {
             consumer.registerMessageListener((MessageListenerConcurrently) (messages, context) -> {
-                messages.forEach(ConsumeCommand::report);
+                report(kind, messages);
                 return ConsumeConcurrentlyStatus.CONSUME_SUCCESS;
             });
         }
         return consumer;
     }
 
-    private static void report(MessageExt message) {
-        CommandReport.line("RECV " + System.currentTimeMillis() + " " + message.getKeys() + " " + message.getQueueId()
-                + " " + message.getQueueOffset() + " " + message.getBrokerName());
+    private static void report(String kind, List<MessageExt> messages) {
+        messages.forEach(message -> CommandReport.delivery(kind, 1, System.currentTimeMillis(), message));
     }
 }

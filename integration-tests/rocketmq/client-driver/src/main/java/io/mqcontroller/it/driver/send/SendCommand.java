@@ -1,106 +1,100 @@
 package io.mqcontroller.it.driver.send;
 
-import io.mqcontroller.it.driver.auth.Credentials;
 import io.mqcontroller.it.driver.report.CommandReport;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Phaser;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import org.apache.rocketmq.client.exception.MQClientException;
-import org.apache.rocketmq.client.producer.DefaultMQProducer;
-import org.apache.rocketmq.client.producer.SendCallback;
-import org.apache.rocketmq.client.producer.SendResult;
-import org.apache.rocketmq.common.message.Message;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.apache.rocketmq.remoting.netty.NettyClientConfig;
+import org.apache.rocketmq.remoting.netty.NettyRemotingClient;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * {@code send NAMESRV TOPIC KEY_PREFIX [NAME=VALUE...]}: sends numbered messages with a default producer, changed by
- * {@link SendOptions}. A send that finds all callers busy is not made, and is reported as {@code BUSY time}.
+ * {@code send NAMESRV TOPIC [NAME=VALUE...]}: sends numbered messages, with a default producer unless {@link SendOptions} say otherwise.
+ * A send that finds all callers busy is not made, and is reported as {@code BUSY time}.
  *
  * <p>The input line {@code RATE n} changes the rate. {@code REFRESH ms} and {@code PREFER host} go to {@link ClientWatch}.
  */
 @NullMarked
 public final class SendCommand {
-    private final String topic;
-    private final String keyPrefix;
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
     private final SendOptions options;
-    private final byte[] body;
-    private final List<DefaultMQProducer> producers = new ArrayList<>();
-    private final Phaser inFlight = new Phaser(1);
-    private final Optional<ClientWatch> watch;
+    private final AtomicInteger inFlight = new AtomicInteger();
     private volatile int rate;
     private volatile boolean running = true;
 
-    private SendCommand(String[] args) {
-        topic = args[1];
-        keyPrefix = args[2];
-        options = SendOptions.parse(List.of(args).subList(3, args.length));
+    private SendCommand(SendOptions options) {
+        this.options = options;
         rate = options.rate();
-        body = new byte[options.bytes()];
-        new Random(1).nextBytes(body);
-        for (int i = 0; i < options.connections(); i++) {
-            String name = i == 0 ? keyPrefix : keyPrefix + "-" + i;
-            DefaultMQProducer producer = new DefaultMQProducer("producer-" + name, Credentials.hook());
-            producer.setNamesrvAddr(args[0]);
-            producer.setInstanceName(name);
-            options.applyTo(producer);
-            producers.add(producer);
-        }
-        watch = options.watch().isEmpty() ? Optional.empty() : Optional.of(new ClientWatch(producers.get(0), options));
     }
 
     public static void run(String[] args) throws Exception {
-        new SendCommand(args).run();
+        String topic = args[1];
+        SendOptions options = SendOptions.parse(topic, List.of(args).subList(2, args.length));
+        SendCommand command = new SendCommand(options);
+        if (options.brokers().isEmpty()) {
+            ProducerSender producer = new ProducerSender(args[0], topic, options);
+            producer.start();
+            command.run(List.of(producer), producer::watch, Long.MAX_VALUE);
+            producer.shutdown();
+        } else {
+            NettyRemotingClient client = new NettyRemotingClient(new NettyClientConfig());
+            client.start();
+            List<DirectSender> senders = IntStream.range(0, options.brokers().size())
+                    .mapToObj(broker -> new DirectSender(client, topic, options, broker))
+                    .toList();
+            command.run(
+                    senders,
+                    () -> {
+                        throw new IllegalArgumentException("direct sends have no routes");
+                    },
+                    options.timeoutMs());
+            client.shutdown();
+        }
     }
 
-    private void run() throws Exception {
-        start();
-        Thread sender = new Thread(options.callers() > 0 ? this::sendAtFixedRate : this::sendWithPauses, "sender");
-        sender.start();
+    /** Each sender has its own thread, so a connection that cannot be made delays no other. */
+    private void run(List<? extends Sender> senders, Supplier<ClientWatch> watch, long lastOutcomeWithinMs)
+            throws IOException, InterruptedException {
+        List<Thread> threads = senders.stream()
+                .map(sender -> new Thread(
+                        options.callers() > 0 ? () -> sendAtFixedRate(sender) : () -> sendWithPauses(sender), "sender"))
+                .toList();
+        threads.forEach(Thread::start);
         CommandReport.line("READY");
         if (options.count() == 0) {
-            followInput();
+            followInput(watch);
             running = false;
         }
-        sender.join();
-        inFlight.arriveAndAwaitAdvance();
-        producers.forEach(DefaultMQProducer::shutdown);
-    }
-
-    private void start() throws Exception {
-        for (DefaultMQProducer producer : producers) {
-            producer.start();
+        for (Thread thread : threads) {
+            thread.join();
         }
-        if (watch.isPresent()) {
-            watch.get().start(topic);
-        }
-        for (DefaultMQProducer producer : producers) {
-            try {
-                // In a new JVM on a busy machine this takes seconds, which would count against the first send.
-                producer.fetchPublishMessageQueues(topic);
-            } catch (MQClientException e) {
-                // The sends report a missing route.
-            }
+        long endedNanos = System.nanoTime();
+        while (inFlight.get() > 0
+                && TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - endedNanos) < lastOutcomeWithinMs) {
+            LockSupport.parkNanos(POLL_NANOS);
         }
     }
 
-    private void followInput() throws IOException {
+    private void followInput(Supplier<ClientWatch> watch) throws IOException {
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = input.readLine(); line != null; line = input.readLine()) {
             String[] words = line.split(" ");
             switch (words[0]) {
                 case "RATE" -> rate = Integer.parseInt(words[1]);
-                case "REFRESH" -> watch.orElseThrow().refresh(Long.parseLong(words[1]));
-                case "PREFER" -> watch.orElseThrow().preferNameServer(words[1]);
+                case "REFRESH" -> watch.get().refresh(Long.parseLong(words[1]));
+                case "PREFER" -> watch.get().preferNameServer(words[1]);
                 default -> throw new IllegalArgumentException("expected RATE, REFRESH or PREFER, not " + line);
             }
         }
@@ -110,23 +104,25 @@ public final class SendCommand {
         return running && (options.count() == 0 || number < options.count());
     }
 
-    private void sendWithPauses() {
-        for (int number = 0; continuesWith(number); number++) {
-            new Attempt(number).send();
-            sleepUntil(System.nanoTime() + 1_000_000_000L / rate);
+    private void sendWithPauses(Sender sender) {
+        for (int number = 0; continuesWith(number); sleepUntil(System.nanoTime() + 1_000_000_000L / rate)) {
+            if (!sender.isResting()) {
+                sender.send(number++, begin());
+            }
         }
     }
 
-    private void sendAtFixedRate() {
+    private void sendAtFixedRate(Sender sender) {
         ExecutorService threads = Executors.newCachedThreadPool();
         Semaphore idleCallers = new Semaphore(options.callers());
-        int number = 0;
-        for (long dueNanos = System.nanoTime(); continuesWith(number); dueNanos += 1_000_000_000L / rate) {
+        int next = 0;
+        for (long dueNanos = System.nanoTime(); continuesWith(next); dueNanos += 1_000_000_000L / rate) {
             sleepUntil(dueNanos);
             if (idleCallers.tryAcquire()) {
-                Attempt attempt = new Attempt(number++);
+                int number = next++;
+                Consumer<String> outcome = begin();
                 threads.execute(() -> {
-                    attempt.send();
+                    sender.send(number, outcome);
                     idleCallers.release();
                 });
             } else {
@@ -136,51 +132,19 @@ public final class SendCommand {
         threads.shutdown();
     }
 
+    /** Starts the clock of a send, and returns what reports its outcome. */
+    private Consumer<String> begin() {
+        long startMs = System.currentTimeMillis();
+        inFlight.incrementAndGet();
+        return outcome -> {
+            CommandReport.send(startMs, outcome);
+            inFlight.decrementAndGet();
+        };
+    }
+
     private static void sleepUntil(long dueNanos) {
         while (dueNanos - System.nanoTime() > 0) {
             LockSupport.parkNanos(dueNanos - System.nanoTime());
-        }
-    }
-
-    private final class Attempt implements SendCallback {
-        private final long startMs = System.currentTimeMillis();
-        private final DefaultMQProducer producer;
-        private final String key;
-
-        Attempt(int number) {
-            producer = producers.get(number % producers.size());
-            key = keyPrefix + "-" + number;
-            inFlight.register();
-        }
-
-        void send() {
-            Message message =
-                    new Message(topic, "", key, body.length > 0 ? body : key.getBytes(StandardCharsets.UTF_8));
-            try {
-                if (options.async()) {
-                    producer.send(message, this);
-                } else {
-                    onSuccess(producer.send(message));
-                }
-            } catch (Exception e) {
-                end(SendOutcome.ofSynchronous(e, key));
-            }
-        }
-
-        @Override
-        public void onSuccess(SendResult result) {
-            watch.ifPresent(watching -> watching.onResponse(result));
-            end(SendOutcome.of(result, key));
-        }
-
-        @Override
-        public void onException(Throwable e) {
-            end(SendOutcome.ofFailure(e, key));
-        }
-
-        private void end(String outcome) {
-            CommandReport.line("SEND " + startMs + " " + System.currentTimeMillis() + " " + outcome);
-            inFlight.arriveAndDeregister();
         }
     }
 }

@@ -13,17 +13,21 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Holds the {@code NAME=VALUE} arguments of {@link SendCommand}.
  *
- * @param rate sends a second
+ * @param keys what each key begins with; the topic by default
+ * @param rate sends a second, to each broker if they are direct
  * @param count the number of sends; 0 sends until the input ends
  * @param bytes the size of a random body; with 0, the body is the key
  * @param callers the threads that keep up the rate with synchronous sends; with 0, one thread pauses after each send
  * @param async whether that one thread continues without waiting for the response
  * @param connections the number of producers, which take turns
  * @param watch the broker group for a {@link ClientWatch}; empty for none
+ * @param brokers the addresses for a {@link DirectSender} each; empty for RocketMQ's producer
+ * @param largeBytes by which each twentieth direct message is padded
  * @param settings all other arguments, which are properties of RocketMQ's clients, such as {@code sendMsgTimeout}
  */
 @NullMarked
 record SendOptions(
+        String keys,
         int rate,
         int count,
         int bytes,
@@ -31,9 +35,11 @@ record SendOptions(
         boolean async,
         int connections,
         String watch,
+        List<String> brokers,
+        int largeBytes,
         Properties settings) {
 
-    static SendOptions parse(List<String> arguments) {
+    static SendOptions parse(String topic, List<String> arguments) {
         Properties given = new Properties();
         for (String argument : arguments) {
             String[] pair = argument.split("=", 2);
@@ -43,6 +49,7 @@ record SendOptions(
             given.setProperty(pair[0], pair[1]);
         }
         SendOptions options = new SendOptions(
+                take(given, "keys", topic),
                 Integer.parseInt(take(given, "rate", "1000")),
                 Integer.parseInt(take(given, "count", "0")),
                 Integer.parseInt(take(given, "bytes", "0")),
@@ -50,6 +57,10 @@ record SendOptions(
                 Boolean.parseBoolean(take(given, "async", "false")),
                 Integer.parseInt(take(given, "connections", "1")),
                 take(given, "watch", ""),
+                Stream.of(take(given, "brokers", "").split(","))
+                        .filter(address -> !address.isEmpty())
+                        .toList(),
+                Integer.parseInt(take(given, "largeBytes", "0")),
                 given);
         given.stringPropertyNames().forEach(SendOptions::requireSetter);
         return options;
@@ -68,6 +79,10 @@ record SendOptions(
                 .noneMatch(method -> method.getName().equals(setter))) {
             throw new IllegalArgumentException("this release of the client has no setting " + name);
         }
+    }
+
+    long timeoutMs() {
+        return Long.parseLong(settings.getProperty("sendMsgTimeout", "3000"));
     }
 
     void applyTo(ClientConfig client) {

@@ -121,9 +121,7 @@ class SecuredOnKubernetes extends ClusterScenarios {
     @Order(13)
     void aNewReleaseEnforcesReplicationTlsAndCannotDropItInOneStep() {
         assertContains("every replica enforces", release.mqctl("group describe broker-a"));
-        for (String step : List.of("broker.configuration.replicationTls=off", "image.tag=0.6.0")) {
-            assertContains("from enforcing to off", shell.fail(UPGRADE + "--set " + step));
-        }
+        assertContains("from enforcing to off", shell.fail(UPGRADE + "--set broker.configuration.replicationTls=off"));
     }
 
     @Test

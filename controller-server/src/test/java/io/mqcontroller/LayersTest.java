@@ -62,13 +62,14 @@ class LayersTest {
     }
 
     @Test
-    void thePurePackagesImportOnlyJavaAndEachOther() {
+    void thePurePackagesImportOnlyJavaCollectionsAndEachOther() {
         classes()
                 .that()
                 .resideInAnyPackage(PURE)
                 .should()
-                .onlyDependOnClassesThat(resideInAnyPackage("java..", "org.jspecify..", PURE[0], PURE[1])
-                        .or(equivalentTo(Addresses.class)))
+                .onlyDependOnClassesThat(
+                        resideInAnyPackage("java..", "org.jspecify..", "org.pcollections..", PURE[0], PURE[1])
+                                .or(equivalentTo(Addresses.class)))
                 .check(CLASSES);
     }
 

@@ -5,15 +5,15 @@ import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.GroupKey;
-import io.mqcontroller.controller.state.PersistentSortedMap;
 import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.controller.state.SyncStateSet;
 import io.mqcontroller.controller.state.Tombstone;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
 
 /**
  * Makes the first state of new controllers from an old snapshot. The cluster went on after the snapshot, for an unknown
@@ -37,15 +37,10 @@ public final class RestoreMetadata {
                 old.admissionsSinceWallMs());
     }
 
-    private static <V> PersistentSortedMap<GroupKey, V> each(
-            PersistentSortedMap<GroupKey, V> old, UnaryOperator<V> change) {
+    private static <V> PSortedMap<GroupKey, V> each(PSortedMap<GroupKey, V> old, UnaryOperator<V> change) {
         SortedMap<GroupKey, V> changed = new TreeMap<>();
         old.forEach((key, value) -> changed.put(key, change.apply(value)));
-        PersistentSortedMap<GroupKey, V> all = PersistentSortedMap.empty();
-        for (Map.Entry<GroupKey, V> one : changed.entrySet()) {
-            all = all.with(one.getKey(), one.getValue());
-        }
-        return all;
+        return TreePMap.fromSortedMap(changed);
     }
 
     private static BrokerGroup from(BrokerGroup old) {

@@ -10,7 +10,6 @@ import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Lifecycle;
 import io.mqcontroller.controller.state.LogMark;
-import io.mqcontroller.controller.state.PersistentSortedMap;
 import io.mqcontroller.controller.state.SyncStateSet;
 import io.mqcontroller.controller.state.Tombstone;
 import io.mqcontroller.proto.config.Release;
@@ -26,6 +25,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
 
 /** Codec for snapshots of the whole state; equal states give equal bytes. See {@code metadata_record.proto}. */
 public final class SnapshotCodec {
@@ -79,22 +80,22 @@ public final class SnapshotCodec {
             throw new IOException("snapshot format " + header.getFormat() + ", but this version knows formats up to "
                     + Release.NEWEST_FORMAT + "; upgrade this member");
         }
-        PersistentSortedMap<GroupKey, BrokerGroup> groups = PersistentSortedMap.empty();
+        PSortedMap<GroupKey, BrokerGroup> groups = TreePMap.empty();
         for (long i = 0; i < header.getGroups(); i++) {
             BrokerGroup group = decode(present(Group.parseDelimitedFrom(in)));
-            groups = groups.with(group.key(), group);
+            groups = groups.plus(group.key(), group);
         }
-        PersistentSortedMap<GroupKey, Tombstone> tombstones = PersistentSortedMap.empty();
+        PSortedMap<GroupKey, Tombstone> tombstones = TreePMap.empty();
         for (long i = 0; i < header.getTombstones(); i++) {
             var past = present(io.mqcontroller.proto.metadata.Tombstone.parseDelimitedFrom(in));
-            tombstones = tombstones.with(
+            tombstones = tombstones.plus(
                     RecordCodec.decode(past.getKey()),
                     new Tombstone(past.getNextBrokerId(), past.getMasterEpoch(), past.getSyncStateSetEpoch()));
         }
-        PersistentSortedMap<GroupKey, Lifecycle> lifecycles = PersistentSortedMap.empty();
+        PSortedMap<GroupKey, Lifecycle> lifecycles = TreePMap.empty();
         for (long i = 0; i < header.getLifecycles(); i++) {
             var entry = RecordCodec.decode(present(io.mqcontroller.proto.metadata.Lifecycle.parseDelimitedFrom(in)));
-            lifecycles = lifecycles.with(entry.group(), entry.lifecycle());
+            lifecycles = lifecycles.plus(entry.group(), entry.lifecycle());
         }
         return new ReplicatedState(
                 new ClusterMetadata(

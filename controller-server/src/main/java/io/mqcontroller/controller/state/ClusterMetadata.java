@@ -2,13 +2,16 @@ package io.mqcontroller.controller.state;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
 
 /**
  * The replicated metadata as one immutable value: all groups, and the tombstones of removed ones. A name is in at most
- * one of the two.
+ * one of the two. The maps are persistent: a changed copy shares all but one path of its tree, so keeping a state costs nothing.
  *
  * @param masterLeaseMs no lease of a master that may still run is longer; until something else is recorded {@link
  *     #INITIAL_MASTER_LEASE_MS}
@@ -17,17 +20,17 @@ import java.util.TreeMap;
  * @param admissionsSinceWallMs since when the hosts of replicas are recorded; 0: they are not yet
  */
 public record ClusterMetadata(
-        PersistentSortedMap<GroupKey, BrokerGroup> groups,
-        PersistentSortedMap<GroupKey, Tombstone> tombstones,
+        PSortedMap<GroupKey, BrokerGroup> groups,
+        PSortedMap<GroupKey, Tombstone> tombstones,
         long masterLeaseMs,
         Optional<ElectionPause> pause,
-        PersistentSortedMap<GroupKey, Lifecycle> lifecycles,
+        PSortedMap<GroupKey, Lifecycle> lifecycles,
         long admissionsSinceWallMs) {
     /** Length of leases if the log has no record about it; must never change. */
     public static final long INITIAL_MASTER_LEASE_MS = 2_000;
 
     public static final ClusterMetadata EMPTY =
-            new ClusterMetadata(PersistentSortedMap.empty(), PersistentSortedMap.empty(), INITIAL_MASTER_LEASE_MS);
+            new ClusterMetadata(TreePMap.empty(), TreePMap.empty(), INITIAL_MASTER_LEASE_MS);
 
     public ClusterMetadata {
         Objects.requireNonNull(groups, "groups");
@@ -36,10 +39,8 @@ public record ClusterMetadata(
 
     /** Metadata without a pause of all groups, without lifecycles, and without admissions. */
     public ClusterMetadata(
-            PersistentSortedMap<GroupKey, BrokerGroup> groups,
-            PersistentSortedMap<GroupKey, Tombstone> tombstones,
-            long masterLeaseMs) {
-        this(groups, tombstones, masterLeaseMs, Optional.empty(), PersistentSortedMap.empty(), 0);
+            PSortedMap<GroupKey, BrokerGroup> groups, PSortedMap<GroupKey, Tombstone> tombstones, long masterLeaseMs) {
+        this(groups, tombstones, masterLeaseMs, Optional.empty(), TreePMap.empty(), 0);
     }
 
     /** The pause of this group or of all groups, whichever ends later. */
@@ -69,11 +70,11 @@ public record ClusterMetadata(
     /** The groups of this name, one for each cluster that uses it, in order of the cluster's name. */
     public List<BrokerGroup> groupsNamed(String brokerName) {
         List<BrokerGroup> named = new ArrayList<>(1);
-        for (BrokerGroup group : groups.valuesFrom(new GroupKey("", brokerName))) {
-            if (!group.key().brokerName().equals(brokerName)) {
-                break;
-            }
-            named.add(group);
+        // A tail map would copy a path of the tree for each call.
+        for (Map.Entry<GroupKey, BrokerGroup> entry = groups.ceilingEntry(new GroupKey("", brokerName));
+                entry != null && entry.getKey().brokerName().equals(brokerName);
+                entry = groups.higherEntry(entry.getKey())) {
+            named.add(entry.getValue());
         }
         return named;
     }
@@ -90,8 +91,8 @@ public record ClusterMetadata(
             case MetadataRecord.GroupCreated created -> withCreated(created);
             case MetadataRecord.GroupRemoved removed ->
                 new ClusterMetadata(
-                        groups.without(removed.group()),
-                        tombstones.with(removed.group(), removed.tombstone()),
+                        groups.minus(removed.group()),
+                        tombstones.plus(removed.group(), removed.tombstone()),
                         masterLeaseMs,
                         pause,
                         lifecycles,
@@ -114,7 +115,7 @@ public record ClusterMetadata(
                 tombstones,
                 masterLeaseMs,
                 pause,
-                lifecycle.equals(Lifecycle.SERVING) ? lifecycles.without(key) : lifecycles.with(key, lifecycle),
+                lifecycle.equals(Lifecycle.SERVING) ? lifecycles.minus(key) : lifecycles.plus(key, lifecycle),
                 admissionsSinceWallMs);
     }
 
@@ -124,7 +125,7 @@ public record ClusterMetadata(
             throw new IllegalStateException("record of a group that does not exist: " + record);
         }
         return new ClusterMetadata(
-                groups.with(record.group(), changed(group, record)),
+                groups.plus(record.group(), changed(group, record)),
                 tombstones,
                 masterLeaseMs,
                 pause,
@@ -153,8 +154,8 @@ public record ClusterMetadata(
                 AckRule.WEAKER,
                 Optional.empty());
         return new ClusterMetadata(
-                groups.with(created.group(), group),
-                tombstones.without(created.group()),
+                groups.plus(created.group(), group),
+                tombstones.minus(created.group()),
                 masterLeaseMs,
                 pause,
                 lifecycles,

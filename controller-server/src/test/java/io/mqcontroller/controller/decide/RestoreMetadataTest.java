@@ -16,10 +16,10 @@ import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.LivenessView;
-import io.mqcontroller.controller.state.PersistentSortedMap;
 import io.mqcontroller.controller.state.Tombstone;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.pcollections.TreePMap;
 
 class RestoreMetadataTest {
     private static final GroupKey GONE = new GroupKey("C", "gone");
@@ -27,8 +27,8 @@ class RestoreMetadataTest {
 
     private final BrokerGroup old = group(3, 1, 1, 2);
     private final ClusterMetadata restored = RestoreMetadata.from(new ClusterMetadata(
-            PersistentSortedMap.<GroupKey, BrokerGroup>empty().with(KEY, old),
-            PersistentSortedMap.<GroupKey, Tombstone>empty().with(GONE, new Tombstone(4, 8, 9)),
+            TreePMap.<GroupKey, BrokerGroup>empty().plus(KEY, old),
+            TreePMap.<GroupKey, Tombstone>empty().plus(GONE, new Tombstone(4, 8, 9)),
             LEASE_MS));
     private final BrokerGroup group = restored.group(KEY).orElseThrow();
 

@@ -7,13 +7,14 @@ import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.GroupKey;
-import io.mqcontroller.controller.state.PersistentSortedMap;
 import io.mqcontroller.controller.state.SyncStateSet;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
 
 /** Program that writes a snapshot of groups with one large SyncStateSet, and prints its size. */
 final class SnapshotWriterProgram {
@@ -26,18 +27,15 @@ final class SnapshotWriterProgram {
             members.add(new BrokerId(id));
         }
         SyncStateSet set = new SyncStateSet(members, 1);
-        PersistentSortedMap<GroupKey, BrokerGroup> groups = PersistentSortedMap.empty();
+        PSortedMap<GroupKey, BrokerGroup> groups = TreePMap.empty();
         for (int i = 0; i < Integer.parseInt(args[0]); i++) {
             BrokerGroup group = group(new GroupKey("cluster", "group-" + i), set);
-            groups = groups.with(group.key(), group);
+            groups = groups.plus(group.key(), group);
         }
         CountingOutputStream out = new CountingOutputStream();
         SnapshotCodec.write(
                 new ReplicatedState(
-                        new ClusterMetadata(
-                                groups, PersistentSortedMap.empty(), ClusterMetadata.INITIAL_MASTER_LEASE_MS),
-                        1,
-                        1),
+                        new ClusterMetadata(groups, TreePMap.empty(), ClusterMetadata.INITIAL_MASTER_LEASE_MS), 1, 1),
                 out);
         System.out.println(out.written);
     }

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import tools.jackson.databind.JsonNode;
 
 /** Runs {@code mqctl -o json} in this process, and turns its exit code and output into facts. */
 public final class MqctlViews {
@@ -66,14 +67,14 @@ public final class MqctlViews {
     }
 
     private void add(ViewCase source, String file, String json) {
-        List<JsonValue> documents = JsonValue.parse(placeholders.abbreviate(json));
+        List<JsonNode> documents = JsonFacts.parse(placeholders.abbreviate(json));
         if (documents.size() > 1) {
             facts.add(source, documents.size() + " documents in " + json.lines().count() + " lines");
         }
         for (int i = 0; i < documents.size(); i++) {
-            JsonValue document = documents.get(i);
+            JsonNode document = documents.get(i);
             // The lines of an export are not reports: their "kind" is the message's.
-            String kind = document.fields().containsKey("schemaVersion") ? document.textOf("kind") : "";
+            String kind = document.has("schemaVersion") ? document.path("kind").asString() : "";
             if (!kind.isEmpty()) {
                 kinds.add(kind);
             }

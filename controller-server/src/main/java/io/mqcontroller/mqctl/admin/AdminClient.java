@@ -11,12 +11,13 @@ import io.mqcontroller.wire.remoting.RequestSignature;
 import io.mqcontroller.wire.remoting.ResponseCode;
 import java.io.IOException;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** Signs requests, sends them over one connection for each server, and turns failures into errors for the operator. */
 public final class AdminClient implements AutoCloseable {
@@ -74,15 +75,11 @@ public final class AdminClient implements AutoCloseable {
         }
     }
 
-    /** Empty if the response has no body. */
-    JsonObject object(Endpoint server, Answer request, int... tolerated) throws CallException {
-        return objects(server, request, tolerated).stream().findFirst().orElse(JsonObject.EMPTY);
-    }
-
-    List<JsonObject> objects(Endpoint server, Answer request, int... tolerated) throws CallException {
+    /** A missing node if the response has no body. */
+    JsonNode json(Endpoint server, Answer request, int... tolerated) throws CallException {
         try {
-            return JsonObject.parse(call(server, request, tolerated).body());
-        } catch (IOException e) {
+            return RocketMqJson.MAPPER.readTree(call(server, request, tolerated).body());
+        } catch (JacksonException e) {
             throw new CallException(
                     ExitCode.FAILED,
                     "cannot read the response of " + server + " to request " + request.code() + ": " + e.getMessage());

@@ -1,26 +1,23 @@
 package io.mqcontroller.mqctl.admin;
 
 import io.mqcontroller.mqctl.client.Session;
-import io.mqcontroller.proto.config.ConfigFile;
+import io.mqcontroller.proto.config.FileText;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Endpoint;
 import io.mqcontroller.wire.client.ExitCode;
 import io.mqcontroller.wire.client.Login;
-import java.io.ByteArrayInputStream;
+import io.mqcontroller.wire.json.Mappers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLSocketFactory;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
-import org.yaml.snakeyaml.error.YAMLException;
 import picocli.CommandLine.Option;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** Holds the options with which {@code mqctl} reaches name servers and brokers. */
 public final class AdminOptions {
@@ -69,14 +66,15 @@ public final class AdminOptions {
 
     static Login.User read(Path file) throws CallException {
         try {
-            Object content = new Yaml(new SafeConstructor(new LoaderOptions()))
-                    .load(new ByteArrayInputStream(ConfigFile.bytesOf(file)));
-            if (content instanceof Map<?, ?> keys && keys.get("accessKey") != null && keys.get("secretKey") != null) {
-                return new Login.User(String.valueOf(keys.get("accessKey")), String.valueOf(keys.get("secretKey")));
+            JsonNode keys = Mappers.yaml().readTree(FileText.read(file));
+            if (keys.hasNonNull("accessKey") && keys.hasNonNull("secretKey")) {
+                return new Login.User(
+                        keys.path("accessKey").asString(),
+                        keys.path("secretKey").asString());
             }
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IOException e) {
             throw new CallException(ExitCode.USAGE, "cannot read " + file + ": " + e + "; check --tools-file");
-        } catch (YAMLException e) {
+        } catch (JacksonException e) {
             // The parser's message would quote the secret.
             throw new CallException(ExitCode.USAGE, file + " is not valid YAML in UTF-8 or UTF-16; check --tools-file");
         }

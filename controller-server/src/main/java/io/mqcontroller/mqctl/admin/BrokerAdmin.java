@@ -19,6 +19,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads and changes the metadata of one broker. Every change is safe to repeat. */
 public final class BrokerAdmin implements QueueProbe {
@@ -67,10 +70,10 @@ public final class BrokerAdmin implements QueueProbe {
     public BrokerMetadata metadata() throws CallException {
         String cluster = setting("brokerClusterName");
         return BrokerMetadata.of(
-                client.object(broker, AdminRequest.GET_ALL_TOPIC_CONFIG.request()),
-                client.object(broker, AdminRequest.GET_ALL_SUBSCRIPTIONGROUP_CONFIG.request()),
-                client.object(broker, AdminRequest.GET_ALL_MESSAGE_REQUEST_MODE.request(), NOT_SUPPORTED),
-                client.object(broker, AdminRequest.GET_ALL_CONSUMER_OFFSET.request()),
+                client.json(broker, AdminRequest.GET_ALL_TOPIC_CONFIG.request()),
+                client.json(broker, AdminRequest.GET_ALL_SUBSCRIPTIONGROUP_CONFIG.request()),
+                client.json(broker, AdminRequest.GET_ALL_MESSAGE_REQUEST_MODE.request(), NOT_SUPPORTED),
+                client.json(broker, AdminRequest.GET_ALL_CONSUMER_OFFSET.request()),
                 List.of(cluster, cluster + "_REPLY_TOPIC", setting("brokerName"), setting("msgTraceTopicName")));
     }
 
@@ -88,25 +91,26 @@ public final class BrokerAdmin implements QueueProbe {
         if (!Boolean.parseBoolean(setting(enablingKey))) {
             return Optional.empty();
         }
-        return Optional.of(client.objects(broker, list.request()).stream()
-                .map(entry -> entry.text(member).replaceFirst("^User:", ""))
+        return Optional.of(client.json(broker, list.request())
+                .valueStream()
+                .map(entry -> entry.path(member).asString().replaceFirst("^User:", ""))
                 .collect(Collectors.toSet()));
     }
 
     /** Asks a connected consumer of the group. One that does not respond may be orderly. */
     public boolean mayConsumeOrderly(String group) throws CallException {
-        List<JsonObject> consumers = client.object(
+        JsonNode consumers = client.json(
                         broker,
                         AdminRequest.GET_CONSUMER_CONNECTION_LIST.request().with("consumerGroup", group),
                         CONSUMER_NOT_ONLINE)
-                .objects("connectionSet");
+                .path("connectionSet");
         if (consumers.isEmpty()) {
             return false;
         }
         Answer request = AdminRequest.GET_CONSUMER_RUNNING_INFO
                 .request()
                 .with("consumerGroup", group)
-                .with("clientId", consumers.get(0).text("clientId"))
+                .with("clientId", consumers.path(0).path("clientId").asString())
                 .with("jstackEnable", "false");
         Response report = client.call(broker, request, SYSTEM_ERROR, NOT_SUPPORTED, CONSUMER_TIMEOUT);
         return report.code() != ResponseCode.SUCCESS
@@ -114,7 +118,7 @@ public final class BrokerAdmin implements QueueProbe {
     }
 
     public void createTopic(Topic topic) throws CallException {
-        String attributes = attributeChanges(JsonObject.EMPTY, topic.config()).entrySet().stream()
+        String attributes = attributeChanges(MissingNode.getInstance(), topic.config()).entrySet().stream()
                 .map(change -> change.getKey() + "=" + change.getValue())
                 .collect(Collectors.joining(","));
         client.call(broker, topicRequest(topic).with(ATTRIBUTES, attributes));
@@ -132,26 +136,31 @@ public final class BrokerAdmin implements QueueProbe {
                 .with("defaultTopic", "TBW102");
         for (String field :
                 List.of("readQueueNums", "writeQueueNums", "perm", "topicFilterType", "topicSysFlag", "order")) {
-            request.with(field, topic.config().text(field));
+            request.with(field, topic.config().path(field).asString());
         }
         return request;
     }
 
-    public void putGroup(JsonObject current, JsonObject wanted) throws CallException {
+    public void putGroup(JsonNode current, JsonNode wanted) throws CallException {
+        ObjectNode config = wanted.deepCopy().asObject();
+        attributeChanges(current, wanted).forEach(config.putObject(ATTRIBUTES)::put);
         client.call(
                 broker,
                 AdminRequest.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP
                         .request()
-                        .withBody(wanted.with(ATTRIBUTES, attributeChanges(current, wanted))
-                                .bytes()));
+                        .withBody(RocketMqJson.MAPPER.writeValueAsBytes(config)));
     }
 
     /** RocketMQ rejects a request that names an immutable attribute again, even with the same value. */
-    private static Map<String, String> attributeChanges(JsonObject current, JsonObject wanted) {
-        JsonObject attributes = wanted.object(ATTRIBUTES);
-        return attributes.names().stream()
-                .filter(name -> !current.object(ATTRIBUTES).text(name).equals(attributes.text(name)))
-                .collect(Collectors.toMap(name -> "+" + name, attributes::text));
+    private static Map<String, String> attributeChanges(JsonNode current, JsonNode wanted) {
+        JsonNode attributes = wanted.path(ATTRIBUTES);
+        return attributes.propertyNames().stream()
+                .filter(name -> !current.path(ATTRIBUTES)
+                        .path(name)
+                        .asString()
+                        .equals(attributes.path(name).asString()))
+                .collect(Collectors.toMap(
+                        name -> "+" + name, name -> attributes.path(name).asString()));
     }
 
     public void banReads(Subscription banned) throws CallException {
@@ -164,8 +173,10 @@ public final class BrokerAdmin implements QueueProbe {
                         .with("readable", "false"));
     }
 
-    public void putMode(JsonObject mode) throws CallException {
-        client.call(broker, AdminRequest.SET_MESSAGE_REQUEST_MODE.request().withBody(mode.bytes()));
+    public void putMode(JsonNode mode) throws CallException {
+        client.call(
+                broker,
+                AdminRequest.SET_MESSAGE_REQUEST_MODE.request().withBody(RocketMqJson.MAPPER.writeValueAsBytes(mode)));
     }
 
     public void commitFirstOffset(Subscription subscription, int queue) throws CallException {
@@ -236,21 +247,23 @@ public final class BrokerAdmin implements QueueProbe {
 
     @Override
     public Map<Integer, Long> delayOffsets() throws CallException {
-        return BrokerMetadata.byNumber(client.object(broker, AdminRequest.GET_ALL_DELAY_OFFSET.request())
-                .object("offsetTable"));
+        return BrokerMetadata.byNumber(
+                client.json(broker, AdminRequest.GET_ALL_DELAY_OFFSET.request()).path("offsetTable"));
     }
 
     @Override
     public Timer timer() throws CallException {
-        JsonObject state = runtime();
+        JsonNode state = runtime();
         return new Timer(
-                state.number("timerCongestNum"),
-                Math.abs(state.number("timerOffsetBehind")),
-                System.currentTimeMillis() - TimeUnit.SECONDS.toMillis(state.number("timerReadBehind")));
+                state.path("timerCongestNum").asLong(),
+                Math.abs(state.path("timerOffsetBehind").asLong()),
+                System.currentTimeMillis()
+                        - TimeUnit.SECONDS.toMillis(
+                                state.path("timerReadBehind").asLong()));
     }
 
-    private JsonObject runtime() throws CallException {
-        return client.object(broker, BrokerQuestion.RUNTIME_INFO.request()).object("table");
+    private JsonNode runtime() throws CallException {
+        return client.json(broker, BrokerQuestion.RUNTIME_INFO.request()).path("table");
     }
 
     public ClientSettings clientSettings() throws CallException {
@@ -259,7 +272,7 @@ public final class BrokerAdmin implements QueueProbe {
                 settings::get,
                 asksForAcl1
                         && WITH_ACL_1
-                                .matcher(runtime().text("brokerVersionDesc"))
+                                .matcher(runtime().path("brokerVersionDesc").asString())
                                 .matches());
     }
 

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Holds the broker metadata of one group.
@@ -20,9 +20,9 @@ import java.util.stream.Collectors;
  */
 public record BrokerMetadata(
         Map<String, Topic> topics,
-        Map<String, JsonObject> groups,
+        Map<String, JsonNode> groups,
         Set<Subscription> readBans,
-        Map<Subscription, JsonObject> modes,
+        Map<Subscription, JsonNode> modes,
         Map<Subscription, Map<Integer, Long>> offsets) {
     private static final Pattern SYSTEM_TOPICS = Pattern.compile(
             "(rmq_sys_|RMQ_SYS_).*|TBW102|SCHEDULE_TOPIC_XXXX|BenchmarkTest|SELF_TEST_TOPIC|OFFSET_MOVED_EVENT|CHECKPOINT_TOPIC"
@@ -33,39 +33,35 @@ public record BrokerMetadata(
 
     /** @param ownTopics the system topics whose names depend on the broker's configuration */
     static BrokerMetadata of(
-            JsonObject topics, JsonObject groups, JsonObject modes, JsonObject offsets, List<String> ownTopics) {
+            JsonNode topics, JsonNode groups, JsonNode modes, JsonNode offsets, List<String> ownTopics) {
         BrokerMetadata metadata =
                 new BrokerMetadata(new TreeMap<>(), new TreeMap<>(), new HashSet<>(), new HashMap<>(), new HashMap<>());
-        Set<String> staticTopics = topics.object("topicQueueMappingDetailMap").names();
-        forEach(topics.object("topicConfigTable"), (name, config) -> {
+        JsonNode staticTopics = topics.path("topicQueueMappingDetailMap");
+        topics.path("topicConfigTable").forEachEntry((name, config) -> {
             if (!SYSTEM_TOPICS.matcher(name).matches() && !ownTopics.contains(name)) {
-                metadata.topics.put(name, new Topic(config, staticTopics.contains(name)));
+                metadata.topics.put(name, new Topic(config, staticTopics.has(name)));
             }
         });
-        forEach(groups.object("subscriptionGroupTable"), metadata.groups::put);
+        groups.path("subscriptionGroupTable").forEachEntry(metadata.groups::put);
         metadata.groups.keySet().removeIf(SYSTEM_GROUPS.asMatchPredicate());
-        forEach(
-                groups.object("forbiddenTable"),
-                (group, bans) -> bans.names().stream()
-                        .filter(topic -> (bans.number(topic) & READ_BAN) != 0)
+        groups.path("forbiddenTable")
+                .forEachEntry((group, bans) -> bans.propertyNames().stream()
+                        .filter(topic -> (bans.path(topic).asLong() & READ_BAN) != 0)
                         .forEach(topic -> metadata.readBans.add(new Subscription(topic, group))));
-        forEach(
-                modes.object("messageRequestModeMap"),
-                (topic, byGroup) ->
-                        forEach(byGroup, (group, mode) -> metadata.modes.put(new Subscription(topic, group), mode)));
-        forEach(offsets.object("offsetTable"), (key, queues) -> {
+        modes.path("messageRequestModeMap")
+                .forEachEntry((topic, byGroup) -> byGroup.forEachEntry(
+                        (group, mode) -> metadata.modes.put(new Subscription(topic, group), mode)));
+        offsets.path("offsetTable").forEachEntry((key, queues) -> {
             String[] names = key.split("@", 2);
             metadata.offsets.put(new Subscription(names[0], names[names.length - 1]), byNumber(queues));
         });
         return metadata;
     }
 
-    private static void forEach(JsonObject table, BiConsumer<String, JsonObject> action) {
-        table.names().forEach(name -> action.accept(name, table.object(name)));
-    }
-
-    static Map<Integer, Long> byNumber(JsonObject offsets) {
-        return offsets.names().stream().collect(Collectors.toMap(Integer::valueOf, offsets::number));
+    static Map<Integer, Long> byNumber(JsonNode offsets) {
+        return offsets.propertyNames().stream()
+                .collect(Collectors.toMap(
+                        Integer::valueOf, name -> offsets.path(name).asLong()));
     }
 
     public Map<Integer, Long> offsetsOf(String topic, String group) {

@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import javax.net.SocketFactory;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Holds what a name server knows, which includes the groups that have no controller.
@@ -60,32 +62,33 @@ public record Routes(List<Group> groups, Map<String, Set<String>> pinnedQueues) 
     }
 
     private static List<Group> groups(AdminClient client, Endpoint server) throws CallException {
-        JsonObject table = client.object(server, AdminRequest.GET_BROKER_CLUSTER_INFO.request())
-                .object("brokerAddrTable");
+        JsonNode table = client.json(server, AdminRequest.GET_BROKER_CLUSTER_INFO.request())
+                .path("brokerAddrTable");
         List<Group> groups = new ArrayList<>();
-        for (String name : table.names()) {
-            JsonObject addresses = table.object(name).object("brokerAddrs");
+        for (String name : new TreeSet<>(table.propertyNames())) {
+            JsonNode addresses = table.path(name).path("brokerAddrs");
             Map<String, Endpoint> byId = new TreeMap<>();
-            for (String id : addresses.names()) {
-                byId.put(id, Endpoint.parse(addresses.text(id)));
+            for (String id : addresses.propertyNames()) {
+                byId.put(id, Endpoint.parse(addresses.path(id).asString()));
             }
             Optional<Endpoint> master = Optional.ofNullable(byId.remove("0"));
-            groups.add(new Group(table.object(name).text("cluster"), name, master, List.copyOf(byId.values())));
+            groups.add(
+                    new Group(table.path(name).path("cluster").asString(), name, master, List.copyOf(byId.values())));
         }
         return groups;
     }
 
     private static Map<String, Set<String>> pinnedQueues(AdminClient client, Endpoint server) throws CallException {
-        JsonObject table = client.object(
+        JsonNode table = client.json(
                         server,
                         AdminRequest.GET_KVLIST_BY_NAMESPACE.request().with("namespace", "ORDER_TOPIC_CONFIG"),
                         QUERY_NOT_FOUND)
-                .object("table");
+                .path("table");
         Map<String, Set<String>> pinned = new TreeMap<>();
         // A value has the form broker-a:8;broker-b:8.
-        table.names()
-                .forEach(topic ->
-                        pinned.put(topic, Set.copyOf(List.of(table.text(topic).split(":\\d+;?")))));
+        table.propertyNames()
+                .forEach(topic -> pinned.put(
+                        topic, Set.copyOf(List.of(table.path(topic).asString().split(":\\d+;?")))));
         return pinned;
     }
 

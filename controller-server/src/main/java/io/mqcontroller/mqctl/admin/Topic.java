@@ -1,9 +1,10 @@
 package io.mqcontroller.mqctl.admin;
 
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /** Holds the configuration of a topic in one broker group. */
-public record Topic(JsonObject config, boolean isStatic) {
+public record Topic(JsonNode config, boolean isStatic) {
     private static final int WRITE = 2;
     private static final int READ = 4;
     private static final String PERMISSION = "perm";
@@ -25,11 +26,13 @@ public record Topic(JsonObject config, boolean isStatic) {
     }
 
     public String name() {
-        return config.text("topicName");
+        return config.path("topicName").asString();
     }
 
     public int queues() {
-        return (int) Math.max(config.number("readQueueNums"), config.number("writeQueueNums"));
+        return (int) Math.max(
+                config.path("readQueueNums").asLong(),
+                config.path("writeQueueNums").asLong());
     }
 
     public boolean isRetry() {
@@ -46,44 +49,52 @@ public record Topic(JsonObject config, boolean isStatic) {
     }
 
     public boolean isCompacted() {
-        return config.object("attributes").text("cleanup.policy").equals("COMPACTION");
+        return config.path("attributes").path("cleanup.policy").asString().equals("COMPACTION");
     }
 
     /** Whether its configuration says that the messages of a key must stay in one queue. */
     public boolean isOrdered() {
-        return Boolean.parseBoolean(config.text("order"))
+        return config.path("order").asBoolean()
                 || isCompacted()
-                || Set.of("FIFO", "LITE").contains(config.object("attributes").text("message.type"));
+                || Set.of("FIFO", "LITE")
+                        .contains(config.path("attributes").path("message.type").asString());
     }
 
     public boolean isWritable() {
-        return (config.number(PERMISSION) & WRITE) != 0 && config.number("writeQueueNums") > 0;
+        return (config.path(PERMISSION).asLong() & WRITE) != 0
+                && config.path("writeQueueNums").asLong() > 0;
     }
 
     /** Whether consumers can read all its queues. */
     public boolean isReadable() {
-        return (config.number(PERMISSION) & READ) != 0 && config.number("readQueueNums") == queues();
+        return (config.path(PERMISSION).asLong() & READ) != 0
+                && config.path("readQueueNums").asLong() == queues();
     }
 
     public boolean isClosedFor(Closure closure) {
-        return (config.number(FLAGS) & closure.bit) != 0;
+        return (config.path(FLAGS).asLong() & closure.bit) != 0;
     }
 
     /** Unchanged if an operator has made it read-only. */
     public Topic closedFor(Closure closure) {
         Topic open = reopened();
         return open.isWritable()
-                ? with(config.number(PERMISSION) & ~WRITE, open.config.number(FLAGS) | closure.bit)
+                ? with(
+                        config.path(PERMISSION).asLong() & ~WRITE,
+                        open.config.path(FLAGS).asLong() | closure.bit)
                 : this;
     }
 
     /** Unchanged if an operator has made it read-only. */
     public Topic reopened() {
-        long flags = config.number(FLAGS) & ~(Closure.ADDING.bit | Closure.RETIRING.bit);
-        return flags == config.number(FLAGS) ? this : with(config.number(PERMISSION) | WRITE, flags);
+        long flags = config.path(FLAGS).asLong() & ~(Closure.ADDING.bit | Closure.RETIRING.bit);
+        return flags == config.path(FLAGS).asLong()
+                ? this
+                : with(config.path(PERMISSION).asLong() | WRITE, flags);
     }
 
     private Topic with(long permission, long flags) {
-        return new Topic(config.with(PERMISSION, (int) permission).with(FLAGS, (int) flags), isStatic);
+        return new Topic(
+                config.deepCopy().asObject().put(PERMISSION, (int) permission).put(FLAGS, (int) flags), isStatic);
     }
 }

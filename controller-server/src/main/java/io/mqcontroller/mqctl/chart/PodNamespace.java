@@ -1,6 +1,5 @@
 package io.mqcontroller.mqctl.chart;
 
-import io.mqcontroller.mqctl.admin.JsonObject;
 import io.mqcontroller.wire.tls.Certificates;
 import io.mqcontroller.wire.tls.ToolTls;
 import java.io.IOException;
@@ -16,6 +15,9 @@ import java.util.Objects;
 import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Calls the Kubernetes API in this Pod's namespace, as its service account. The agent's client needs RocketMQ's libraries, which the
@@ -47,7 +49,7 @@ final class PodNamespace implements Namespace {
     }
 
     @Override
-    public Optional<JsonObject> get(String resource, String name) throws IOException {
+    public Optional<JsonNode> get(String resource, String name) throws IOException {
         HttpURLConnection connection = open("GET", resource + "/" + name);
         return connection.getResponseCode() == HttpURLConnection.HTTP_NOT_FOUND
                 ? Optional.empty()
@@ -55,11 +57,11 @@ final class PodNamespace implements Namespace {
     }
 
     @Override
-    public void create(String resource, JsonObject object) throws IOException {
+    public void create(String resource, JsonNode object) throws IOException {
         HttpURLConnection connection = open("POST", resource);
         connection.setDoOutput(true);
         try (OutputStream out = connection.getOutputStream()) {
-            out.write(object.bytes());
+            out.write(JsonMapper.shared().writeValueAsBytes(object));
         }
         responseOf(connection);
     }
@@ -77,7 +79,7 @@ final class PodNamespace implements Namespace {
         return connection;
     }
 
-    private static JsonObject responseOf(HttpURLConnection connection) throws IOException {
+    private static JsonNode responseOf(HttpURLConnection connection) throws IOException {
         String request = connection.getRequestMethod() + " " + connection.getURL();
         int status = connection.getResponseCode();
         if (status / 100 != 2) {
@@ -87,9 +89,13 @@ final class PodNamespace implements Namespace {
             }
         }
         try (InputStream in = connection.getInputStream()) {
-            return JsonObject.parse(in.readAllBytes()).stream()
-                    .findFirst()
-                    .orElseThrow(() -> new IOException(request + " has an empty response"));
+            JsonNode object = JsonMapper.shared().readTree(in);
+            if (!object.isObject()) {
+                throw new IOException(request + " has an empty response");
+            }
+            return object;
+        } catch (JacksonException e) {
+            throw new IOException(request + " has an unreadable response: " + e.getMessage(), e);
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.mqcontroller.mqctl.chart;
 
-import io.mqcontroller.mqctl.admin.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -11,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Checks that a chart's defaults change no installed release, and creates the Secrets that a secured release lacks. The templates
@@ -67,21 +68,22 @@ public final class PrepareRelease {
             Map<String, Object> metadata = Map.of("name", secret.getKey(), "labels", Map.of(GENERATED_FOR, release));
             namespace.create(
                     "secrets",
-                    new JsonObject(Map.of(
-                            "apiVersion",
-                            "v1",
-                            "kind",
-                            "Secret",
-                            "metadata",
-                            metadata,
-                            "stringData",
-                            secret.getValue())));
+                    JsonMapper.shared()
+                            .valueToTree(Map.of(
+                                    "apiVersion",
+                                    "v1",
+                                    "kind",
+                                    "Secret",
+                                    "metadata",
+                                    metadata,
+                                    "stringData",
+                                    secret.getValue())));
         }
         return List.copyOf(missing.keySet());
     }
 
     private void checkAssumptions(Namespace namespace) throws IOException {
-        Optional<JsonObject> labels = labelsOf(namespace, "configmaps", record);
+        Optional<JsonNode> labels = labelsOf(namespace, "configmaps", record);
         if (labels.isEmpty()) {
             return;
         }
@@ -99,8 +101,8 @@ public final class PrepareRelease {
     }
 
     private boolean isMissing(Namespace namespace, String secret) throws IOException {
-        Optional<JsonObject> labels = labelsOf(namespace, "secrets", secret);
-        String owner = labels.map(found -> found.text(GENERATED_FOR)).orElse("");
+        Optional<JsonNode> labels = labelsOf(namespace, "secrets", secret);
+        String owner = labels.map(found -> found.path(GENERATED_FOR).asString()).orElse("");
         if (!owner.isEmpty() && !owner.equals(release)) {
             throw new IOException("the Secret " + secret + " was generated for the release " + owner
                     + "; choose other names for the" + " Secrets of " + release
@@ -109,15 +111,15 @@ public final class PrepareRelease {
         return labels.isEmpty();
     }
 
-    private static Optional<JsonObject> labelsOf(Namespace namespace, String resource, String name) throws IOException {
+    private static Optional<JsonNode> labelsOf(Namespace namespace, String resource, String name) throws IOException {
         return namespace
                 .get(resource, name)
-                .map(object -> object.object("metadata").object("labels"));
+                .map(object -> object.path("metadata").path("labels"));
     }
 
-    private static boolean hasLabel(JsonObject labels, String label) {
+    private static boolean hasLabel(JsonNode labels, String label) {
         String[] nameAndText = label.split("=", 2);
-        return labels.text(nameAndText[0]).equals(nameAndText[1]);
+        return labels.path(nameAndText[0]).asString().equals(nameAndText[1]);
     }
 
     /** The values may give both Secrets one name. */

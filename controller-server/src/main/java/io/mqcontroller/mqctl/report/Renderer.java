@@ -1,7 +1,11 @@
 package io.mqcontroller.mqctl.report;
 
+import io.mqcontroller.wire.json.Mappers;
 import java.util.List;
 import java.util.stream.Collectors;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.databind.ObjectWriter;
 
 /** Prints reports in the chosen format. */
 public final class Renderer {
@@ -29,11 +33,26 @@ public final class Renderer {
     /** Ends with a line break, unless there is nothing to say. */
     public String render(Report report) {
         return switch (format) {
-            case json -> JsonText.of(report.fields());
-            case yaml -> YamlText.of(report.fields());
+            case json -> json(report);
+            case yaml -> yaml(report);
             case table -> forPeople(report);
             case plain -> plain(report);
         };
+    }
+
+    private static String json(Report report) {
+        ObjectWriter indented = Mappers.json()
+                .writer()
+                .with(new DefaultPrettyPrinter().withArrayIndenter(DefaultIndenter.SYSTEM_LINEFEED_INSTANCE));
+        return indented.writeValueAsString(report.fields()) + "\n";
+    }
+
+    /** Jackson leaves the Unicode separators unescaped, which end a line in YAML 1.1. They occur only within quotes. */
+    private static String yaml(Report report) {
+        return Mappers.yaml()
+                .writeValueAsString(report.fields())
+                .replace("\u2028", "\\L")
+                .replace("\u2029", "\\P");
     }
 
     /** Rows; of what has no table its lines, so that there is something to read. */

@@ -77,7 +77,7 @@ final class ConsoleCalls {
         return sources.service()
                 .groups(query)
                 .thenCompose(reply -> reply instanceof Reply.NotLeader<GroupsReply>
-                        ? sources.others().groups(requestOf(query)).thenApply(ConsoleCalls::answerOfLeader)
+                        ? sources.others().groups(requestOf(query)).thenApplyAsync(ConsoleCalls::answerOfLeader, thread)
                         : CompletableFuture.supplyAsync(() -> answer(reply), thread));
     }
 

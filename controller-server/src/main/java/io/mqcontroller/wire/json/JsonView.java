@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts one type of protobuf message to the fields of a JSON object, for {@link JsonTree}.
+ * Converts one type of protobuf message to the fields of a JSON object, for {@link Mappers}.
  *
  * <p>By default each field of the schema appears under its name in lowerCamelCase, so a new field needs no code here. An enum is
  * its name in lower case, and a message or optional field that is not set is null. A view lists only where the released JSON

@@ -8,15 +8,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Login;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 class AdminInputTest {
     @Test
@@ -42,18 +45,23 @@ class AdminInputTest {
 
     @Test
     void aCopyKeepsUnknownMembers() throws IOException {
-        JsonObject group = json("'policy':{'next':[1,5000000000],'factor':1.5},'on':true,'name':'组'");
-        assertEquals(List.of(group), JsonObject.parse(group.bytes()));
-        assertThrows(UncheckedIOException.class, () -> json("'truncated':[{"));
+        JsonNode group = json("'policy':{'next':[1,5000000000],'factor':1.5},'on':true,'name':'组'");
+        assertEquals(group, RocketMqJson.MAPPER.readTree(RocketMqJson.MAPPER.writeValueAsBytes(group)));
+        assertThrows(JacksonException.class, () -> json("'truncated':[{"));
+    }
+
+    @Test
+    void queueIdsNeedNoQuotesAndNullIsMissing() {
+        assertEquals(Map.of(0, 7L, 12, 5_000_000_000L), BrokerMetadata.byNumber(json("0:7,12:5000000000,3:null")));
     }
 
     @Test
     void aLiftedReadBanIsNone() {
         BrokerMetadata metadata = BrokerMetadata.of(
-                JsonObject.EMPTY,
+                MissingNode.getInstance(),
                 json("'forbiddenTable':{'g':{'banned':4,'lifted':0}}"),
-                JsonObject.EMPTY,
-                JsonObject.EMPTY,
+                MissingNode.getInstance(),
+                MissingNode.getInstance(),
                 List.of());
         assertEquals(Set.of(new Subscription("banned", "g")), metadata.readBans());
     }

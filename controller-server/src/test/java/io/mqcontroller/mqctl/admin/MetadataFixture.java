@@ -1,9 +1,9 @@
 package io.mqcontroller.mqctl.admin;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Builds broker metadata from the JSON that brokers send, written with single quotes. */
 public final class MetadataFixture {
@@ -20,17 +20,13 @@ public final class MetadataFixture {
                 json("'topicConfigTable':{" + String.join(",", topics)
                         + "},'topicQueueMappingDetailMap':{'static':{}}"),
                 json("'subscriptionGroupTable':{" + groups + "}"),
-                JsonObject.EMPTY,
+                MissingNode.getInstance(),
                 json("'offsetTable':{" + offsets + "}"),
                 List.of("cluster"));
     }
 
-    static JsonObject json(String members) {
-        try {
-            return JsonObject.parse(("{" + members + "}").replace('\'', '"').getBytes(StandardCharsets.UTF_8))
-                    .get(0);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    static JsonNode json(String members) {
+        return RocketMqJson.MAPPER.readTree(
+                ("{" + members + "}").replace('\'', '"').getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.mqctl.admin.JsonObject;
 import io.mqcontroller.wire.tls.Certificates;
 import io.mqcontroller.wire.tls.CertifiedKey;
 import java.io.IOException;
@@ -24,22 +23,25 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Runs the charts' first Job against a namespace in memory. */
 class PrepareReleaseTest {
     private static final String SECURED = " --tls-secret=tls --credentials-secret=credentials --host=*.ns.svc";
     private static final String ASSUMED = " --assume=secured=s=true --assume=broker.replicas=d=0.8.0";
 
-    private final Map<String, JsonObject> objects = new HashMap<>();
+    private final Map<String, JsonNode> objects = new HashMap<>();
     private final Namespace namespace = new Namespace() {
         @Override
-        public Optional<JsonObject> get(String resource, String name) {
+        public Optional<JsonNode> get(String resource, String name) {
             return Optional.ofNullable(objects.get(resource + "/" + name));
         }
 
         @Override
-        public void create(String resource, JsonObject object) {
-            assertNull(objects.put(resource + "/" + object.object("metadata").text("name"), object));
+        public void create(String resource, JsonNode object) {
+            assertNull(objects.put(
+                    resource + "/" + object.path("metadata").path("name").asString(), object));
         }
     };
 
@@ -51,14 +53,15 @@ class PrepareReleaseTest {
         assertEquals(List.of("tls", "credentials"), prepare("mq" + SECURED + ASSUMED));
 
         assertEquals(
-                Set.of("tls.crt", "tls.key", "ca.crt"), entries("tls").members().keySet());
+                Set.of("tls.crt", "tls.key", "ca.crt"),
+                Set.copyOf(entries("tls").propertyNames()));
         X509Certificate own = CertifiedKey.read(file("tls.crt"), file("tls.key"), Optional.empty())
                 .chain()
                 .getFirst();
         own.verify(Certificates.read(file("ca.crt")).getFirst().getPublicKey());
         assertEquals(List.of(List.of(2, "*.ns.svc")), List.copyOf(own.getSubjectAlternativeNames()));
         // RocketMQ reads only PKCS #8.
-        assertTrue(entries("tls").text("tls.key").startsWith("-----BEGIN PRIVATE KEY-----"));
+        assertTrue(entries("tls").path("tls.key").asString().startsWith("-----BEGIN PRIVATE KEY-----"));
     }
 
     @Test
@@ -67,7 +70,8 @@ class PrepareReleaseTest {
         prepare("b --credentials-secret=b");
 
         for (String key : List.of("innerClientAuthenticationCredentials", "initAuthenticationUser")) {
-            assertNotEquals(entries("a").text(key), entries("b").text(key));
+            assertNotEquals(
+                    entries("a").path(key).asString(), entries("b").path(key).asString());
         }
     }
 
@@ -109,14 +113,14 @@ class PrepareReleaseTest {
     }
 
     private void put(String path, Map<String, String> labels) {
-        objects.put(path, new JsonObject(Map.of("metadata", Map.of("labels", labels))));
+        objects.put(path, JsonMapper.shared().valueToTree(Map.of("metadata", Map.of("labels", labels))));
     }
 
-    private JsonObject entries(String secret) {
-        return Objects.requireNonNull(objects.get("secrets/" + secret)).object("stringData");
+    private JsonNode entries(String secret) {
+        return Objects.requireNonNull(objects.get("secrets/" + secret)).path("stringData");
     }
 
     private Path file(String key) throws IOException {
-        return Files.writeString(folder.resolve(key), entries("tls").text(key));
+        return Files.writeString(folder.resolve(key), entries("tls").path(key).asString());
     }
 }

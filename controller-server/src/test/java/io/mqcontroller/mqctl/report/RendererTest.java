@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
+import tools.jackson.databind.json.JsonMapper;
 
 class RendererTest {
     private static final Report REPORT = new Report("Sample")
@@ -65,18 +66,18 @@ class RendererTest {
     void yamlHasTheSameFieldsAndQuotesWhatCouldBeSomethingElse() {
         assertEquals("""
                 schemaVersion: 1
-                kind: Sample
+                kind: "Sample"
                 leader: null
                 term: 7
                 groups:
-                  - name: a b
+                  - name: "a b"
                     alive: true
                     set:
                       - 1
                       - 2
                   - {}
                 none: []
-                word: 'yes'
+                word: "yes"
                 """, render(Format.yaml, true));
     }
 
@@ -97,6 +98,39 @@ class RendererTest {
             assertEquals(report.fields().get(text), read.get(text));
         }
         assertEquals("GOOD", read.get("class"));
+    }
+
+    /** The reader follows YAML 1.1, which has more booleans, numbers and line breaks than 1.2. */
+    @Test
+    void textStaysTextAsANameAndAsAValue() {
+        List<String> texts = List.of(
+                "",
+                " a ",
+                "no",
+                "On",
+                "~",
+                "null",
+                "1_000",
+                "0x1F",
+                "1:30",
+                "1e3",
+                "2026-11-21",
+                "%RETRY%g",
+                "*a",
+                "<<",
+                "a: b",
+                "a #b",
+                "组 \ud83d\ude00",
+                "\u0000\u001b[31m\t\r\n",
+                "a\u007f\u0085\u2028\u2029\ufeffb");
+        for (String text : texts) {
+            Report report = new Report("Sample").field("texts", Map.of(text, text));
+            for (Map<?, ?> read : List.<Map<?, ?>>of(
+                    new Yaml().load(new Renderer(Format.yaml, false).render(report)),
+                    JsonMapper.shared().readValue(new Renderer(Format.json, false).render(report), Map.class))) {
+                assertEquals(Map.of(text, text), read.get("texts"));
+            }
+        }
     }
 
     @Test

@@ -10,8 +10,6 @@ import io.mqcontroller.controller.state.BrokerId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -20,11 +18,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.slf4j.spi.LoggingEventBuilder;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.StreamReadFeature;
-import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Writes log lines as a daemon with {@code logFormat=json} does, and reads them as JSON. */
 class EventFieldsEncoderTest {
@@ -109,39 +106,10 @@ class EventFieldsEncoderTest {
 
     private static Map<String, Object> logged(Consumer<LoggingEventBuilder> warning) throws JoranException {
         String written = DaemonLog.written("/logback-json.xml", warning);
-        JsonFactory strict = JsonFactory.builder()
+        return JsonMapper.builder()
                 .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                .build();
-        try (JsonParser line = strict.createParser(ObjectReadContext.empty(), written)) {
-            line.nextToken();
-            return object(line);
-        }
-    }
-
-    private static Map<String, Object> object(JsonParser json) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        while (json.nextToken() != JsonToken.END_OBJECT) {
-            String name = json.currentName();
-            json.nextToken();
-            fields.put(name, value(json));
-        }
-        return fields;
-    }
-
-    private static Object value(JsonParser json) {
-        return switch (json.currentToken()) {
-            case START_OBJECT -> object(json);
-            case START_ARRAY -> {
-                List<Object> items = new ArrayList<>();
-                while (json.nextToken() != JsonToken.END_ARRAY) {
-                    items.add(value(json));
-                }
-                yield items;
-            }
-            case VALUE_NUMBER_INT -> json.getLongValue();
-            case VALUE_TRUE, VALUE_FALSE -> json.getBooleanValue();
-            case VALUE_NULL -> null;
-            default -> json.getString();
-        };
+                .enable(DeserializationFeature.USE_LONG_FOR_INTS)
+                .build()
+                .readValue(written, new TypeReference<>() {});
     }
 }

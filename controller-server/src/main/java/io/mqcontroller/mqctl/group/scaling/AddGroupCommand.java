@@ -3,7 +3,6 @@ package io.mqcontroller.mqctl.group.scaling;
 import io.mqcontroller.mqctl.admin.AdminClient;
 import io.mqcontroller.mqctl.admin.BrokerAdmin;
 import io.mqcontroller.mqctl.admin.BrokerMetadata;
-import io.mqcontroller.mqctl.admin.JsonObject;
 import io.mqcontroller.mqctl.admin.Routes;
 import io.mqcontroller.mqctl.admin.Subscription;
 import io.mqcontroller.mqctl.admin.Topic;
@@ -27,6 +26,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** {@code mqctl group add}: gives a running group the topics of its cluster, and opens them once consumers cannot skip a message. */
 @Command(
@@ -171,9 +172,10 @@ public final class AddGroupCommand extends ScalingCommand {
     /** A topic's consumption modes follow it immediately, because its consumers may ask any of its brokers whether to pop. */
     private void prepare(Survey survey) throws CallException {
         BrokerAdmin master = survey.master;
-        for (Map.Entry<String, JsonObject> group : survey.plan.groups().entrySet()) {
+        for (Map.Entry<String, JsonNode> group : survey.plan.groups().entrySet()) {
             session().waiting().say("copying the subscription group " + group.getKey());
-            master.putGroup(survey.metadata.groups().getOrDefault(group.getKey(), JsonObject.EMPTY), group.getValue());
+            master.putGroup(
+                    survey.metadata.groups().getOrDefault(group.getKey(), MissingNode.getInstance()), group.getValue());
         }
         for (Subscription ban : survey.plan.readBans()) {
             master.banReads(ban);
@@ -183,7 +185,7 @@ public final class AddGroupCommand extends ScalingCommand {
                 session().waiting().say("creating " + step.topic().name());
                 master.createTopic(step.topic());
             }
-            for (JsonObject mode : step.modes()) {
+            for (JsonNode mode : step.modes()) {
                 master.putMode(mode);
             }
             for (Map.Entry<Subscription, List<Integer>> missing : step.offsets().entrySet()) {

@@ -1,7 +1,6 @@
 package io.mqcontroller.mqctl.group.scaling;
 
 import io.mqcontroller.mqctl.admin.BrokerMetadata;
-import io.mqcontroller.mqctl.admin.JsonObject;
 import io.mqcontroller.mqctl.admin.Subscription;
 import io.mqcontroller.mqctl.admin.Topic;
 import java.util.ArrayList;
@@ -12,6 +11,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Lists what a group lacks of the broker metadata of others. It deletes nothing, and overwrites no topic and no offset.
@@ -20,19 +21,19 @@ import java.util.stream.IntStream;
  * @param skipped the reason for each topic that is left out
  */
 record AdditionPlan(
-        Map<String, JsonObject> groups, List<Subscription> readBans, List<Step> steps, Map<String, String> skipped) {
+        Map<String, JsonNode> groups, List<Subscription> readBans, List<Step> steps, Map<String, String> skipped) {
     /**
      * Prepares one topic.
      *
      * @param offsets the queues in which a consumer group has no offset. RocketMQ may start it at their end
      */
-    record Step(Topic topic, boolean create, List<JsonObject> modes, Map<Subscription, List<Integer>> offsets) {}
+    record Step(Topic topic, boolean create, List<JsonNode> modes, Map<Subscription, List<Integer>> offsets) {}
 
     /** @param ordered topics that must not get further queues */
     static AdditionPlan of(BrokerMetadata target, List<BrokerMetadata> sources, Set<String> ordered) {
-        Map<String, JsonObject> groups = new TreeMap<>();
+        Map<String, JsonNode> groups = new TreeMap<>();
         Map<String, Topic> topics = new TreeMap<>();
-        Map<String, Map<String, JsonObject>> modes = new HashMap<>();
+        Map<String, Map<String, JsonNode>> modes = new HashMap<>();
         for (BrokerMetadata source : sources) {
             source.groups().forEach(groups::putIfAbsent);
             source.topics()
@@ -48,8 +49,9 @@ record AdditionPlan(
         }
         groups.entrySet()
                 .removeIf(group -> target.groups()
-                        .getOrDefault(group.getKey(), JsonObject.EMPTY)
-                        .includes(group.getValue()));
+                        .getOrDefault(group.getKey(), MissingNode.getInstance())
+                        .properties()
+                        .containsAll(group.getValue().properties()));
         List<Subscription> bans = sources.stream()
                 .flatMap(source -> source.readBans().stream())
                 .filter(ban -> !target.readBans().contains(ban))

@@ -4,7 +4,6 @@ import io.mqcontroller.mqctl.admin.AdminClient;
 import io.mqcontroller.mqctl.admin.AdminOptions;
 import io.mqcontroller.mqctl.admin.BrokerAdmin;
 import io.mqcontroller.mqctl.admin.BrokerMetadata;
-import io.mqcontroller.mqctl.admin.JsonObject;
 import io.mqcontroller.mqctl.admin.Routes;
 import io.mqcontroller.mqctl.admin.Topic;
 import io.mqcontroller.mqctl.client.Session;
@@ -34,6 +33,8 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Base class of the commands that change which broker groups take a topic's messages. */
 abstract class ScalingCommand extends SessionCommand {
@@ -161,9 +162,8 @@ abstract class ScalingCommand extends SessionCommand {
                             .add(topic.name()));
         }
         for (Map.Entry<String, List<String>> group : topicsByGroup.entrySet()) {
-            JsonObject config = metadata.groups().getOrDefault(group.getKey(), JsonObject.EMPTY);
-            if (Boolean.parseBoolean(config.text("consumeMessageOrderly"))
-                    || broker.mayConsumeOrderly(group.getKey())) {
+            JsonNode config = metadata.groups().getOrDefault(group.getKey(), MissingNode.getInstance());
+            if (config.path("consumeMessageOrderly").asBoolean() || broker.mayConsumeOrderly(group.getKey())) {
                 found.addAll(group.getValue());
             }
         }

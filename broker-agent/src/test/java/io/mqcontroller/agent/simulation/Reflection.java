@@ -30,16 +30,6 @@ final class Reflection {
         return field;
     }
 
-    static Object callStatic(String className, String name, List<Class<?>> types, Object... arguments) {
-        try {
-            Method method = Class.forName(className).getDeclaredMethod(name, types.toArray(Class[]::new));
-            method.setAccessible(true);
-            return method.invoke(null, arguments);
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError(e.getMessage(), e);
-        }
-    }
-
     static Object call(Object target, String name, List<Class<?>> types, Object... arguments) {
         try {
             Method method = target.getClass().getDeclaredMethod(name, types.toArray(Class[]::new));

@@ -256,7 +256,6 @@ public final class ControllerCore {
                 new LeaseLength(lease, clock, log),
                 identities,
                 corrections,
-                minimums,
                 admissions,
                 agents::clear,
                 lags::clear);

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * <p>Registrations alone do not raise it: a lost store leaves a dead id behind, and a new third replica may replicate for hours.
  */
 @NullMarked
-public final class GroupMinimums implements LeaderTask {
+public final class GroupMinimums {
     private static final Logger LOG = LoggerFactory.getLogger(GroupMinimums.class);
     private static final int REPLICAS = 3;
     private static final int RAISED = 2;
@@ -37,14 +37,6 @@ public final class GroupMinimums implements LeaderTask {
         this.log = log;
         this.liveness = liveness;
         this.agents = agents;
-    }
-
-    @Override
-    public void onLeading(long term) {}
-
-    @Override
-    public void onFollowing() {
-        // The stored format does not depend on the leader.
     }
 
     /** Returns the group's minimum for the response to a heartbeat that has been taken in, and records it if it has changed. */

@@ -16,9 +16,7 @@ public sealed interface MetadataRecord {
     }
 
     /**
-     * Sets {@link ClusterMetadata#masterLeaseMs}: no lease that may still run is longer. Versions before 3 of the
-     * records stop when they read it, so it is written only where a controller's own setting differs from what is
-     * recorded.
+     * Sets {@link ClusterMetadata#masterLeaseMs}: no lease that may still run is longer. Of version 3.
      */
     record MasterLeaseChanged(long leaseMs) implements MetadataRecord {
         public MasterLeaseChanged {
@@ -92,11 +90,10 @@ public sealed interface MetadataRecord {
     }
 
     /**
-     * Sets whether the replica is drained: then it is master only if no other can be. Versions before 4 of the records
-     * stop when they read it, so it is written only when all members have said that they know it.
+     * Sets whether the replica is drained: then it is master only if no other can be. Of version 4.
      */
     record ReplicaDrained(GroupKey group, BrokerId id, boolean drained, long atWallMs) implements OfGroup {
-        /** Without the time, which versions before 7 do not keep. */
+        /** Without the time, which records before version 7 lack. */
         public ReplicaDrained(GroupKey group, BrokerId id, boolean drained) {
             this(group, id, drained, 0);
         }
@@ -108,8 +105,7 @@ public sealed interface MetadataRecord {
     }
 
     /**
-     * Sets {@link BrokerGroup#weakestAckRule}. Versions before 5 of the records stop when they read it, so it is
-     * written only when all members have said that they know it.
+     * Sets {@link BrokerGroup#weakestAckRule}. Of version 5.
      */
     record WeakestAckRuleChanged(GroupKey group, AckRule rule) implements OfGroup {
         public WeakestAckRuleChanged {
@@ -120,8 +116,7 @@ public sealed interface MetadataRecord {
 
     /**
      * Sets whether, and from which offset on, the replica's log has messages from before controller mode that the
-     * group's first master did not have. Versions before 6 of the records stop when they read it, so it is written only
-     * when all members have said that they know it.
+     * group's first master did not have. Of version 6.
      */
     record ReplicaLogParted(GroupKey group, BrokerId id, OptionalLong at) implements OfGroup {
         public ReplicaLogParted {
@@ -132,8 +127,7 @@ public sealed interface MetadataRecord {
     }
 
     /**
-     * Sets {@link Replica#mark}. Versions before 7 of the records stop when they read it, so it is written only when all
-     * members have said that they know it.
+     * Sets {@link Replica#mark}. Of version 7.
      */
     record ReplicaLogMarked(GroupKey group, BrokerId id, LogMark mark) implements OfGroup {
         public ReplicaLogMarked {

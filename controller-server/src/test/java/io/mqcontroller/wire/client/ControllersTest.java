@@ -50,19 +50,19 @@ class ControllersTest {
     }
 
     @Test
-    void aControllerOfAReleaseBefore070IsAskedNothingAndNamedWithTheUpgradePath() throws CallException {
+    void aControllerOfAReleaseBefore070IsRejectedWithTheUpgradePath() throws IOException {
         FakeController leader = start(request -> FakeController.status(StatusCode.OK, ""));
         leader.run("0.6.0");
-        String message = assertThrows(
-                        CallException.class,
-                        () -> controllers(1_000, leader.endpoint()).askLeader(false, QUESTION))
-                .getMessage();
-        assertTrue(message.contains("the controller runs 0.6.0, but 0.7.0 or later is needed; first upgrade"), message);
-        assertEquals(List.of(), leader.asked());
+        String message = assertThrows(IOException.class, () -> connect(leader)).getMessage();
+        assertTrue(
+                message.startsWith("the controller runs 0.6.0, but 0.7.0 or later is needed; first upgrade"), message);
 
         leader.run("0.7.0");
-        controllers(20_000, leader.endpoint()).askLeader(false, QUESTION);
-        assertEquals(1, leader.asked().size());
+        connect(leader);
+    }
+
+    private static void connect(FakeController controller) throws IOException {
+        ToolConnection.open(controller.endpoint(), "test", Login.PLAIN, 60_000).close();
     }
 
     @Test

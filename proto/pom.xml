@@ -44,6 +44,14 @@
           <compilerArgs combine.self="override"/>
         </configuration>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- BrokerConfTest creates directories whose names are not ASCII. -->
+          <environmentVariables><LC_ALL>C.UTF-8</LC_ALL></environmentVariables>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
 </project>

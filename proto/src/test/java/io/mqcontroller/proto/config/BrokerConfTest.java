@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -122,7 +121,6 @@ class BrokerConfTest {
 
     @Test
     void aStoreIsFoundUnderEachPathThatAReadingHasGivenIt() throws IOException {
-        assumeTrue(Charset.forName(System.getProperty("sun.jnu.encoding")).equals(StandardCharsets.UTF_8));
         for (String name : List.of("\u00c3\u00bc", "\u00fc", "\u00c3\u00bc # disk")) {
             Path store = Files.createDirectories(folder.resolve(name));
             Files.writeString(store.resolve("brokerIdentity"), "DefaultCluster#b#2");

@@ -244,16 +244,13 @@ final class AgentAssembly {
     }
 
     void closeStore(Runnable closeStore) {
-        RequestRouting routing = new RequestRouting(broker, store.tables());
-        addresses
-                .ports()
-                .closeStore(routing, clients.forwarding(), addresses.virtualIp().isUsed(), () -> {
-                    closeStore.run();
-                    // These write to the store, which the next process may open while this one still forwards.
-                    storeJobs.endAndWait(LAST_WRITES_WITHIN_MS);
-                    losses.truncations().awaitClosed(LAST_WRITES_WITHIN_MS);
-                    unlockStore();
-                });
+        addresses.ports().closeStore(clients.forwarding(), addresses.virtualIp().isUsed(), () -> {
+            closeStore.run();
+            // These write to the store, which the next process may open while this one still forwards.
+            storeJobs.endAndWait(LAST_WRITES_WITHIN_MS);
+            losses.truncations().awaitClosed(LAST_WRITES_WITHIN_MS);
+            unlockStore();
+        });
     }
 
     private void unlockStore() {

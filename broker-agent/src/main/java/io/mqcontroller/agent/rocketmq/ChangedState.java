@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.rocketmq;
 
-import io.mqcontroller.agent.rocketmq.forwarding.ConfirmationHook;
+import io.mqcontroller.agent.rocketmq.forwarding.ConfirmedChanges;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
 import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
@@ -11,11 +11,11 @@ import java.util.Set;
 import org.apache.rocketmq.broker.BrokerController;
 import org.jspecify.annotations.NullMarked;
 
-/** Gives the {@link ConfirmationHook} the state of a RocketMQ broker. */
+/** Gives {@link ConfirmedChanges} the state of a RocketMQ broker. */
 @NullMarked
 record ChangedState(
         BrokerController broker, BrokerTables tables, ReplicatedQueues queues, ConfirmedHaService replication)
-        implements ConfirmationHook.Broker {
+        implements ConfirmedChanges.Broker {
     @Override
     public List<TableFeed> feedsOf(Set<String> names) {
         return tables.feedsOf(names);

@@ -4,6 +4,7 @@ import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.jobs.JobScope;
+import io.mqcontroller.agent.rocketmq.consumers.ConsumerRequests;
 import io.mqcontroller.agent.rocketmq.consumers.ConsumerRewind;
 import io.mqcontroller.agent.rocketmq.fencing.AcceptanceLimits;
 import io.mqcontroller.agent.rocketmq.fencing.CommitHook;
@@ -15,6 +16,8 @@ import io.mqcontroller.agent.rocketmq.fencing.PermitHook;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.AgentBroker2Client;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
+import io.mqcontroller.agent.rocketmq.forwarding.ConfirmedChanges;
+import io.mqcontroller.agent.rocketmq.forwarding.Dispatcher;
 import io.mqcontroller.agent.rocketmq.forwarding.JoinHook;
 import io.mqcontroller.agent.rocketmq.forwarding.MisdirectedCommands;
 import io.mqcontroller.agent.rocketmq.forwarding.PinnedConnections;
@@ -28,10 +31,13 @@ import io.mqcontroller.agent.rocketmq.order.ConsumerClaims;
 import io.mqcontroller.agent.rocketmq.peers.Peers;
 import io.mqcontroller.agent.rocketmq.pops.MisdatedPopHook;
 import io.mqcontroller.agent.rocketmq.pops.PopRecords;
+import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import io.mqcontroller.agent.rocketmq.replication.StoreAssembly;
+import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
 import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.Clock;
+import io.mqcontroller.agent.tables.PendingChange;
 import java.util.List;
 import java.util.function.Supplier;
 import org.apache.rocketmq.broker.BrokerController;
@@ -42,7 +48,7 @@ import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.hook.PutMessageHook;
 import org.jspecify.annotations.NullMarked;
 
-/** Wires what a client's request passes on its way into the store: the pipeline, the processors and the hooks. Their order matters. */
+/** Wires what a client's request passes on its way into the store: RocketMQ's pipeline, the {@link Dispatcher} and its hooks. */
 @NullMarked
 final class ClientAssembly {
     private final BrokerController broker;
@@ -132,16 +138,11 @@ final class ClientAssembly {
                 : guarded;
     }
 
-    /** Adds the agent's hooks before RocketMQ's, which give a delayed message another topic. */
     void addPutMessageHooks(List<PutMessageHook> hooks) {
         DefaultMessageStore messages = store.messages();
         WritesInProgress writes = fencing.writes();
-        AcceptanceLimits limits = new AcceptanceLimits(messages, writes);
         PermitHook permitted = new PermitHook(writes, store.health());
-        hooks.replaceAll(limits::around);
-        hooks.addAll(
-                0,
-                List.of(
+        new Dispatcher.StoreHooks(
                         new OwnWrites(
                                 messages,
                                 writes,
@@ -149,30 +150,32 @@ final class ClientAssembly {
                                 fencing.services()::areRunning,
                                 fencing.positions()::reportDrop),
                         new ConfirmedWrites(messages::putMessage),
-                        limits,
-                        // The topic first: a sync must not come between the check of the permit and the append.
+                        new AcceptanceLimits(messages, writes),
                         store.tables().topicHook(),
                         permitted,
                         new CommitHook(writes, messages),
                         new MisdatedPopHook(PopRecords.of(broker), System::currentTimeMillis),
                         new MinimumHook(writes, store.replication()::commitRule),
                         authentication.bornHosts(),
-                        new JoinHook(messages)));
+                        new JoinHook(messages, Dispatcher::currentSend))
+                .addTo(hooks);
     }
 
     /** Needs RocketMQ's own processors to be registered. */
     void registerProcessors(BrokerAgent agent) {
-        WritesInProgress writes = fencing.writes();
-        RequestRouting routing = new RequestRouting(broker, store.tables());
-        routing.routeClientRequests(writes, forwarding.router(writes), forwarding.admission(), claims, consumers);
-        routing.serveResends(writes);
-        if (config.get(AgentKeys.FAIL_UNCONFIRMED_SENDS)) {
-            routing.failUnconfirmedWrites();
-        }
-        routing.holdEarlyReplies(forwarding);
-        routing.countPulls(deliveries.pulls());
-        routing.admit(forwarding.admission());
-        routing.recordPolls(forwarding);
+        BrokerTables tables = store.tables();
+        ChangedState changed =
+                new ChangedState(broker, tables, ReplicatedQueues.of(store.messages()), store.replication());
+        Dispatcher dispatcher = new Dispatcher(
+                forwarding,
+                fencing.writes(),
+                new ConsumerRequests(broker, claims, consumers)::serve,
+                new ConfirmedChanges(tables.slaves(), changed, PendingChange.WITHIN_MS),
+                deliveries.pulls(),
+                Clock::monotonicMs);
+        RequestRouting routing = new RequestRouting(broker, tables);
+        routing.serveClients(dispatcher);
+        routing.serveResends(dispatcher);
         // A thread's first write allocates and clears a buffer for the largest message.
         forwarding
                 .admission()

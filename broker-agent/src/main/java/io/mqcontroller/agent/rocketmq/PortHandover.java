@@ -92,11 +92,11 @@ final class PortHandover {
      *
      * @param addressMoves whether a client that reconnects reaches the next master
      */
-    void closeStore(RequestRouting routing, ClientForwarding forwarding, boolean addressMoves, Runnable closeStore) {
+    void closeStore(ClientForwarding forwarding, boolean addressMoves, Runnable closeStore) {
         // RocketMQ closes its ports before anything else, so it gets stand-ins to close.
         List<RemotingServer> ports = List.of(broker.getRemotingServer(), broker.getFastRemotingServer());
         if (forwarding.isStopping()) {
-            routing.outliveStore();
+            forwarding.outliveStore();
         }
         broker.setRemotingServer(closedPort());
         broker.setFastRemotingServer(closedPort());

@@ -2,7 +2,6 @@ package io.mqcontroller.agent.core.admission;
 
 import io.mqcontroller.agent.core.WriteAdmission;
 import io.mqcontroller.agent.core.admission.ClientRequest.Origin;
-import io.mqcontroller.agent.core.admission.ClientRequest.Type;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -15,8 +14,8 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps each request from its arrival to its response, and decides whether to serve, hold, forward or reject it. A send waits nowhere
- * else: it starts only when a thread is free. Connections take turns, and the sends of each keep their order.
+ * Keeps each request from its arrival to its response, and decides when its {@link Route} is taken, or that it is rejected. A send waits
+ * nowhere else: it starts only when a thread is free. Connections take turns, and the sends of each keep their order.
  *
  * <p>The caller calls {@link #advance}, reports an event, and then carries out {@link #takeDecisions}.
  */
@@ -52,7 +51,7 @@ public final class AdmissionQueue<R extends ClientRequest> {
      * @param target the master to forward to; empty for whichever is known
      */
     public record Decision<R>(R request, Verdict verdict, boolean takesThread, String target) {
-        Decision(R request, Verdict verdict) {
+        public Decision(R request, Verdict verdict) {
             this(request, verdict, false, "");
         }
     }
@@ -66,15 +65,20 @@ public final class AdmissionQueue<R extends ClientRequest> {
     private final Set<Lane> awaitingThread = new LinkedHashSet<>();
     private final List<Decision<R>> decisions = new ArrayList<>();
 
-    private Availability availability = Availability.FENCED;
+    private RoutingState state = RoutingState.FENCED;
     private long nowMs;
-    private long availableSinceMs;
+
+    /** When the route of sends last changed, or a master to forward them to was found or lost. */
+    private long routeSinceMs;
+
     private long sweepDueMs = Long.MIN_VALUE;
     private long arrivals;
     private int unfinishedSends;
     private int queued;
     private int appending;
     private boolean forwarding;
+
+    /** The master to which sends are forwarded now; empty if there is none. */
     private String target = "";
 
     /** Whether the target has taken a forwarded send, and has rejected none since. */
@@ -125,26 +129,25 @@ public final class AdmissionQueue<R extends ClientRequest> {
         this.limits = limits;
     }
 
-    /** To be called before each event, and every {@link #SWEEP_MS} unless the queue is empty. */
-    public void advance(long nowMs, Availability now) {
+    /**
+     * To be called before each event, and every {@link #SWEEP_MS} unless the queue is empty.
+     *
+     * @param master the master to which this broker forwards sends; empty if it knows none, or forwards no sends in this state
+     */
+    public void advance(long nowMs, RoutingState now, String master) {
         this.nowMs = nowMs;
-        if (now != availability) {
-            if (availability == Availability.WRITABLE && now == Availability.FENCED) {
-                window.onLeaseExpiry(nowMs);
-            }
-            availability = now;
-            availableSinceMs = nowMs;
-            sweep();
-        } else if (nowMs >= sweepDueMs) {
-            sweep();
+        boolean changed = now.routeOfSends() != state.routeOfSends() || master.isEmpty() != target.isEmpty();
+        if (state == RoutingState.MASTER && now.routeOfSends() == Route.REJECT) {
+            window.onLeaseExpiry(nowMs);
         }
-    }
-
-    /** To be called before {@link #advance}, with the master that this broker forwards sends to, or the empty string. */
-    public void onTarget(String master) {
-        if (!master.equals(target)) {
-            target = master;
-            targetTakesSends = false;
+        state = now;
+        targetTakesSends &= master.equals(target);
+        target = master;
+        if (changed) {
+            routeSinceMs = nowMs;
+        }
+        if (changed || nowMs >= sweepDueMs) {
+            sweep();
         }
     }
 
@@ -181,7 +184,7 @@ public final class AdmissionQueue<R extends ClientRequest> {
         }
         unfinished.put(request, entry);
         held.onArrival(request);
-        unfinishedSends += request.type() == Type.SEND ? 1 : 0;
+        unfinishedSends += request.isAsyncSend() ? 1 : 0;
         count(entry, 1);
         enqueue(entry);
     }
@@ -189,12 +192,12 @@ public final class AdmissionQueue<R extends ClientRequest> {
     private boolean hasRoomFor(Entry entry) {
         R request = entry.request;
         // Sends must not crowd out the end of a transaction, whose rejection its producer never sees.
-        long reserve = request.type() == Type.TRANSACTION_END ? limits.bytes() / 2 : 0;
+        long reserve = request.kind() == RequestKind.TRANSACTION_END ? limits.bytes() / 2 : 0;
         if (queued >= limits.requests() || held.total() - reserve >= limits.bytes()) {
-            return !request.type().storesMessage() && decide(entry) != Verdict.HOLD;
+            return !request.kind().storesMessage() && decide(entry) != Verdict.HOLD;
         }
-        return request.type() != Type.SEND
-                || availability != Availability.WRITABLE
+        return !request.isAsyncSend()
+                || state != RoutingState.MASTER
                 || capacity.admits(unfinishedSends, limits.budgetMs().getAsLong(), nowMs);
     }
 
@@ -212,7 +215,7 @@ public final class AdmissionQueue<R extends ClientRequest> {
             awaitingThread.remove(next);
             examine(next);
         } while (!awaitingThread.isEmpty()
-                && hasThreadFor(availability == Availability.WRITABLE ? Verdict.SERVE : Verdict.FORWARD));
+                && hasThreadFor(state == RoutingState.MASTER ? Verdict.SERVE : Verdict.FORWARD));
     }
 
     /** Nothing of a started request was stored, here or at the next master. It gets its place back. */
@@ -272,14 +275,14 @@ public final class AdmissionQueue<R extends ClientRequest> {
         return unfinished.isEmpty();
     }
 
-    /** Whether requests may be waiting for a change of the {@link Availability}. */
+    /** Whether requests may be waiting for a change of the {@link RoutingState}. */
     public boolean isHolding() {
-        return !lanes.isEmpty() && availability != Availability.WRITABLE && availability != Availability.FORWARDING;
+        return !lanes.isEmpty() && state != RoutingState.MASTER && !hasTarget();
     }
 
     public boolean isServingSends() {
         return unfinished.values().stream()
-                .anyMatch(entry -> entry.state == Verdict.SERVE && entry.request.type() == Type.SEND);
+                .anyMatch(entry -> entry.state == Verdict.SERVE && entry.request.isAsyncSend());
     }
 
     /**
@@ -299,22 +302,36 @@ public final class AdmissionQueue<R extends ClientRequest> {
         R request = entry.request;
         if (request.isAbandoned()) {
             return Verdict.DROP;
-        } else if (request.type() == Type.OTHER) {
+        } else if (!request.kind().appends()) {
             return Verdict.SERVE;
         } else if (isOverdue(entry)) {
             return expiry(entry);
-        } else if (availability == Availability.WRITABLE
-                || (availability == Availability.BELOW_MINIMUM && request.type() == Type.TRANSACTION_END)) {
+        }
+        Route route = request.kind().route(state, request.origin() == Origin.FORMER_MASTER, true);
+        if (route == Route.SERVE && state.hasPermit()) {
             return Verdict.SERVE;
         } else if (window.holds(entry.arrivedMs, nowMs - extraHoldMs(entry))) {
             return Verdict.HOLD;
+        } else if (route == Route.HOLD) {
+            return rejection();
+        } else if (!request.kind().storesMessage()) {
+            // It needs no order and may be repeated, so it does not wait here for a master.
+            return Verdict.SERVE;
+        } else if (route == Route.REJECT) {
+            return awaitsElection(entry) ? Verdict.HOLD : rejection();
+        } else if (state.routeOfSends() == Route.FORWARD && !hasTarget()) {
+            return failsFast(entry) ? rejection() : Verdict.HOLD;
         }
-        return availability == Availability.BELOW_MINIMUM ? rejection() : decideWithoutPermit(entry);
+        return nowMs < entry.retryAtMs ? Verdict.HOLD : Verdict.FORWARD;
+    }
+
+    private boolean hasTarget() {
+        return !target.isEmpty();
     }
 
     /** A producer with more time waits longer for the slaves. A fenced master holds it no longer, because it may have a successor. */
     private long extraHoldMs(Entry entry) {
-        return availability == Availability.BELOW_MINIMUM && entry.request.hasKnownTimeout()
+        return state == RoutingState.BELOW_MINIMUM && entry.request.hasKnownTimeout()
                 ? Math.max(
                         0,
                         entry.request.deadlineMs()
@@ -323,51 +340,34 @@ public final class AdmissionQueue<R extends ClientRequest> {
                 : 0;
     }
 
-    private Verdict decideWithoutPermit(Entry entry) {
-        Origin origin = entry.request.origin();
-        if (!entry.request.type().storesMessage()) {
-            return Verdict.SERVE;
-        } else if (availability == Availability.FENCED
-                && entry.request.type() == Type.TRANSACTION_END
-                && origin != Origin.FORMER_MASTER) {
-            return nowMs < entry.retryAtMs ? Verdict.HOLD : Verdict.FORWARD;
-        } else if (availability == Availability.FENCED || origin == Origin.FORMER_MASTER) {
-            return awaitsElection(entry) ? Verdict.HOLD : rejection();
-        } else if (availability == Availability.SEEKING_MASTER) {
-            return failsFast(entry) ? rejection() : Verdict.HOLD;
-        }
-        return nowMs < entry.retryAtMs ? Verdict.HOLD : Verdict.FORWARD;
-    }
-
     /** A broker that has only just found the next master is not about to be elected, and later sends wait for this one. */
     private boolean awaitsElection(Entry entry) {
         return entry.request.origin() != Origin.CLIENT
                 && nowMs - entry.arrivedMs < ELECTION_NOTICE_MS
-                && (availability != Availability.FORWARDING
-                        || entry.arrivedMs >= availableSinceMs + ELECTION_NOTICE_MS);
+                && (!hasTarget() || entry.arrivedMs >= routeSinceMs + ELECTION_NOTICE_MS);
     }
 
     /** While a known master takes requests, one that runs out of time shows a backlog and no outage. */
     private Verdict expiry(Entry entry) {
         boolean refused = entry.retryAtMs > entry.arrivedMs;
-        return availability == Availability.FORWARDING && !refused && !outage ? Verdict.REJECT_OVERLOADED : rejection();
+        return hasTarget() && !refused && !outage ? Verdict.REJECT_OVERLOADED : rejection();
     }
 
     private Verdict rejection() {
-        return switch (availability) {
-            case WRITABLE -> Verdict.REJECT_OVERLOADED;
+        return switch (state) {
+            case MASTER -> Verdict.REJECT_OVERLOADED;
             case BELOW_MINIMUM -> Verdict.REJECT_TOO_FEW_REPLICAS;
-            case FORWARDING, SEEKING_MASTER, FENCED -> Verdict.REJECT_NO_MASTER;
+            case FENCED, FORMER_MASTER, SLAVE, LONE_SLAVE, STOPPING, CLOSED -> Verdict.REJECT_NO_MASTER;
         };
     }
 
     private boolean failsFast(Entry entry) {
-        return outage && entry.request.type() == Type.SEND;
+        return outage && entry.request.isAsyncSend();
     }
 
     private boolean isOverdue(Entry entry) {
         if (entry.state == Verdict.SERVE
-                && availability == Availability.FORWARDING
+                && hasTarget()
                 && entry.request.hasKnownTimeout()
                 && nowMs - entry.arrivedMs >= limits.budgetMs().getAsLong()) {
             // It is stuck in a former master's store, and its producer can use the rest of its time at the successor.
@@ -396,7 +396,7 @@ public final class AdmissionQueue<R extends ClientRequest> {
     }
 
     private Lane laneOf(R request) {
-        return lanes.computeIfAbsent(request.type() == Type.SEND ? request.connection() : request, Lane::new);
+        return lanes.computeIfAbsent(request.isAsyncSend() ? request.connection() : request, Lane::new);
     }
 
     private void examine(Lane lane) {
@@ -429,7 +429,7 @@ public final class AdmissionQueue<R extends ClientRequest> {
         if (mayOvertake(lane, verdict)) {
             return false;
         }
-        boolean takesThread = verdict == Verdict.FORWARD || entry.request.type() == Type.SEND;
+        boolean takesThread = verdict == Verdict.FORWARD || entry.request.isAsyncSend();
         if (takesThread) {
             if (lane.running > 0 && (verdict == Verdict.SERVE || nowMs - lane.startedMs < STUCK_MS)) {
                 return false;
@@ -463,7 +463,7 @@ public final class AdmissionQueue<R extends ClientRequest> {
     }
 
     private void end(Entry entry, Verdict verdict) {
-        outage |= verdict == Verdict.REJECT_NO_MASTER && entry.request.type() == Type.SEND && isOverdue(entry);
+        outage |= verdict == Verdict.REJECT_NO_MASTER && entry.request.isAsyncSend() && isOverdue(entry);
         remove(entry, false);
         decisions.add(new Decision<>(entry.request, verdict));
     }
@@ -475,12 +475,12 @@ public final class AdmissionQueue<R extends ClientRequest> {
         if (entry.state == Verdict.HOLD) {
             laneOf(entry.request).waiting.remove(entry);
         }
-        if (entry.request.type() == Type.SEND) {
+        if (entry.request.isAsyncSend()) {
             unfinishedSends--;
-            if (availability == Availability.WRITABLE) {
+            if (state == RoutingState.MASTER) {
                 capacity.onEnd(
                         served,
-                        nowMs - Math.max(entry.arrivedMs, availableSinceMs),
+                        nowMs - Math.max(entry.arrivedMs, routeSinceMs),
                         ownBudgetMs(entry),
                         limits.budgetMs().getAsLong(),
                         nowMs);
@@ -493,9 +493,9 @@ public final class AdmissionQueue<R extends ClientRequest> {
         return Math.max(knownMs, limits.budgetMs().getAsLong());
     }
 
-    private void move(Entry entry, Verdict state) {
+    private void move(Entry entry, Verdict next) {
         count(entry, -1);
-        entry.state = state;
+        entry.state = next;
         count(entry, 1);
     }
 

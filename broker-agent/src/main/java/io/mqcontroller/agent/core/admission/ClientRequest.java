@@ -2,26 +2,6 @@ package io.mqcontroller.agent.core.admission;
 
 /** Describes a request to the {@link AdmissionQueue}, which compares requests by identity. */
 public interface ClientRequest {
-    enum Type {
-        /** Starts after the earlier sends of its connection have been appended or forwarded. */
-        SEND,
-        /** Stores a message too, but blocks its thread until it is replicated. It keeps no order. */
-        BLOCKING_WRITE,
-        /**
-         * A producer never learns that the end of its transaction was rejected. It therefore needs only the permit, and every broker
-         * without the permit forwards it.
-         */
-        TRANSACTION_END,
-        /** Appends on a master, like a pop. Without the permit, its own processor routes it. */
-        SELF_ROUTED_WRITE,
-        /** Appends nothing, so it never waits here. It only has a deadline. */
-        OTHER;
-
-        boolean storesMessage() {
-            return this == SEND || this == BLOCKING_WRITE || this == TRANSACTION_END;
-        }
-    }
-
     enum Origin {
         CLIENT,
         COMPANION,
@@ -29,7 +9,13 @@ public interface ClientRequest {
         FORMER_MASTER
     }
 
-    Type type();
+    RequestKind kind();
+
+    /**
+     * Whether it is a send that frees its thread after the append. It starts after the earlier ones of its connection have been appended
+     * or forwarded. Any other write blocks a thread until it is replicated, and keeps no order.
+     */
+    boolean isAsyncSend();
 
     Origin origin();
 

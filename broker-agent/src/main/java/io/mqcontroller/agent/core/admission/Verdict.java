@@ -2,6 +2,7 @@ package io.mqcontroller.agent.core.admission;
 
 /** Names what the {@link AdmissionQueue} decides for a request. */
 public enum Verdict {
+    /** The request starts on this broker, whose dispatcher checks its {@link Route} again under the write permit. */
     SERVE,
     HOLD,
     FORWARD,

@@ -1,70 +1,61 @@
 package io.mqcontroller.agent.rocketmq.compat;
 
-import io.netty.channel.Channel;
 import java.util.List;
 import java.util.concurrent.AbstractExecutorService;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
-import java.util.function.UnaryOperator;
+import java.util.function.Consumer;
 import org.apache.rocketmq.remoting.netty.RequestTask;
-import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.jspecify.annotations.NullMarked;
 
-/** Stands in for the threads of a request processor, and shows each request to an observer before it waits for a thread. */
+/**
+ * Stands in for the threads of a request processor, which is the only place where RocketMQ shows a request on its arrival. It has no
+ * threads to stop; RocketMQ stops its pools through its own references.
+ */
 @NullMarked
 public final class ArrivalExecutor extends AbstractExecutorService {
-    private final BiConsumer<Channel, RemotingCommand> observer;
-    private final ExecutorService threads;
+    private static final Future<?> IGNORED = CompletableFuture.completedFuture(null);
 
-    /** @param observer gets requests that are not authenticated yet, and must not block */
-    public ArrivalExecutor(BiConsumer<Channel, RemotingCommand> observer, ExecutorService threads) {
-        this.observer = observer;
-        this.threads = threads;
+    private final Consumer<RequestTask> receiver;
+
+    /** @param receiver gets requests that are not authenticated yet, and must not block */
+    public ArrivalExecutor(Consumer<RequestTask> receiver) {
+        this.receiver = receiver;
     }
 
-    /** Returns an executor with the same observer and other threads. */
-    public ArrivalExecutor withThreads(UnaryOperator<ExecutorService> change) {
-        return new ArrivalExecutor(observer, change.apply(threads));
-    }
-
-    /** The only method that RocketMQ's server calls. */
+    /** The only method that RocketMQ's server calls. It ignores the result. */
     @Override
-    public Future<?> submit(Runnable processing) {
-        if (processing instanceof RequestTask task) {
-            observer.accept(ClientInternals.channelOf(task), ClientInternals.requestOf(task));
-        }
-        return threads.submit(processing);
+    public Future<?> submit(Runnable task) {
+        execute(task);
+        return IGNORED;
     }
 
     @Override
     public void execute(Runnable task) {
-        threads.execute(task);
+        receiver.accept((RequestTask) task);
     }
 
     @Override
-    public void shutdown() {
-        threads.shutdown();
-    }
+    public void shutdown() {}
 
     @Override
     public List<Runnable> shutdownNow() {
-        return threads.shutdownNow();
+        return List.of();
     }
 
     @Override
     public boolean isShutdown() {
-        return threads.isShutdown();
+        return false;
     }
 
     @Override
     public boolean isTerminated() {
-        return threads.isTerminated();
+        return false;
     }
 
     @Override
-    public boolean awaitTermination(long timeout, TimeUnit unit) throws InterruptedException {
-        return threads.awaitTermination(timeout, unit);
+    public boolean awaitTermination(long timeout, TimeUnit unit) {
+        return false;
     }
 }

@@ -380,7 +380,6 @@ public final class CompatibilityTable {
                             ROCKETMQ + "store/ConsumeQueue",
                             "destroy getMaxOffsetInQueue getMinOffsetInQueue truncateDirtyLogicFiles"),
                     overrides(ROCKETMQ + "store/queue/QueueOffsetOperator", "remove"),
-                    overrides(ROCKETMQ + "remoting/RPCHook", "doBeforeRequest doAfterResponse"),
                     overrides(
                             ROCKETMQ + "broker/client/net/Broker2Client",
                             "checkProducerTransactionState notifyConsumerIdsChanged"),
@@ -733,7 +732,7 @@ public final class CompatibilityTable {
                     overrides(ROCKETMQ + "broker/transaction/queue/TransactionalMessageServiceImpl", "check"),
                     overrides(
                             ROCKETMQ + "broker/processor/SendMessageProcessor",
-                            "sendMessage sendBatchMessage handlePutMessageResult"),
+                            "processRequest rejectRequest sendMessage sendBatchMessage handlePutMessageResult"),
                     overrides(ROCKETMQ + LOCKS, "tryLockBatch unlockBatch"))
             .flatMap(rows -> rows)
             .toList();

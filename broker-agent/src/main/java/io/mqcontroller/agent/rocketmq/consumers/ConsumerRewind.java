@@ -5,7 +5,6 @@ import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import io.mqcontroller.agent.spi.SlaveRole;
 import io.netty.channel.ChannelId;
-import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -19,7 +18,6 @@ import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
-import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
 import org.jspecify.annotations.Nullable;
@@ -70,15 +68,6 @@ public final class ConsumerRewind implements ReplicatedState {
         this.broker = broker;
         this.nanos = nanos;
         store = StoreInternals.innermost(broker.getMessageStore());
-    }
-
-    /** Must directly wrap RocketMQ's processors, so that it sees no request that is forwarded to another broker. */
-    public NettyRequestProcessor before(NettyRequestProcessor stock) {
-        return new RewindingProcessor(stock, this, broker);
-    }
-
-    public static Collection<Integer> requestCodes() {
-        return RewindingProcessor.CODES;
     }
 
     @Override

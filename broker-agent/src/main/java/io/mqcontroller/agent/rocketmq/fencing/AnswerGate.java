@@ -36,7 +36,8 @@ public final class AnswerGate {
      * The answer to a write with this ticket: the given answer, with what is needed to check the permit again, or an
      * answer that promises nothing.
      */
-    RemotingCommand guard(ChannelHandlerContext ctx, long ticket, RemotingCommand request, RemotingCommand response) {
+    public RemotingCommand guard(
+            ChannelHandlerContext ctx, long ticket, RemotingCommand request, RemotingCommand response) {
         if (!WriteAnswers.promises(response.getCode())) {
             return response;
         }

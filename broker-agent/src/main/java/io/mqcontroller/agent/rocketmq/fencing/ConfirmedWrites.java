@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class ConfirmedWrites implements PutMessageHook {
+    /** RocketMQ passes its hooks nothing but the message. */
     private static final ScopedValue<Outcome> OUTCOME = ScopedValue.newInstance();
 
     private final Function<MessageExtBrokerInner, PutMessageResult> store;
@@ -36,30 +37,19 @@ public final class ConfirmedWrites implements PutMessageHook {
         this.store = store;
     }
 
-    /** Wraps a processor that stores its message on the calling thread. */
-    public static NettyRequestProcessor around(NettyRequestProcessor local) {
-        return new NettyRequestProcessor() {
-            @Override
-            public @Nullable RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request)
-                    throws Exception {
-                if (request.isOnewayRPC()) {
-                    return local.processRequest(ctx, request);
-                }
-                Outcome outcome = new Outcome();
-                RemotingCommand response =
-                        ScopedValue.where(OUTCOME, outcome).call(() -> local.processRequest(ctx, request));
-                return response != null
-                                && response.getCode() == ResponseCode.SUCCESS
-                                && outcome.status != PutMessageStatus.PUT_OK
-                        ? WriteAnswers.unknown(request, "the store reports " + outcome.status + "; send it again")
-                        : response;
-            }
-
-            @Override
-            public boolean rejectRequest() {
-                return local.rejectRequest();
-            }
-        };
+    /** Calls a processor that stores its message on the calling thread. */
+    public static @Nullable RemotingCommand serve(
+            ChannelHandlerContext ctx, RemotingCommand request, NettyRequestProcessor stock) throws Exception {
+        if (request.isOnewayRPC()) {
+            return stock.processRequest(ctx, request);
+        }
+        Outcome outcome = new Outcome();
+        RemotingCommand response = ScopedValue.where(OUTCOME, outcome).call(() -> stock.processRequest(ctx, request));
+        return response != null
+                        && response.getCode() == ResponseCode.SUCCESS
+                        && outcome.status != PutMessageStatus.PUT_OK
+                ? WriteAnswers.unknown(request, "the store reports " + outcome.status + "; send it again")
+                : response;
     }
 
     @Override

@@ -77,8 +77,8 @@ public final class OwnWrites implements PutMessageHook {
     private final BooleanSupplier servicesRun;
     private final Consumer<String> drops;
 
-    @SuppressWarnings("ThreadLocalUsage") // Each store has its own.
-    private final ThreadLocal<Boolean> inAttempt = ThreadLocal.withInitial(() -> false);
+    /** Bound while this hook calls the store, which runs the hook again and passes it nothing but the message. */
+    private final ScopedValue<Boolean> inAttempt = ScopedValue.newInstance();
 
     private enum Writer {
         IGNORES_REJECTIONS,
@@ -111,7 +111,7 @@ public final class OwnWrites implements PutMessageHook {
     @Override
     public @Nullable PutMessageResult executeBeforePutMessage(MessageExt any) {
         if (writes.hasBegunHere()
-                || inAttempt.get()
+                || inAttempt.isBound()
                 || any instanceof MessageExtBatch
                 || !(any instanceof MessageExtBrokerInner message)) {
             return null;
@@ -167,15 +167,13 @@ public final class OwnWrites implements PutMessageHook {
 
     private PutMessageResult attempt(MessageExtBrokerInner message) {
         CompletableFuture<PutMessageResult> outcome;
-        inAttempt.set(true);
         try {
             // A stalled disk can hold the append until the broker replicates another master's log.
-            outcome = writes.counting(() -> store.asyncPutMessage(message));
+            outcome = ScopedValue.where(inAttempt, true)
+                    .call(() -> writes.counting(() -> store.asyncPutMessage(message)));
         } catch (RuntimeException e) {
             LOG.warn("agent: a message for " + message.getTopic() + " could not be stored", e);
             return unknown();
-        } finally {
-            inAttempt.set(false);
         }
         return outcome.exceptionally(failure -> unknown())
                 .completeOnTimeout(unknown(), OUTCOME_WITHIN_MS, TimeUnit.MILLISECONDS)

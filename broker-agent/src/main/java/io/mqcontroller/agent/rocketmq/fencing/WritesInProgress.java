@@ -4,7 +4,7 @@ import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.spi.WritePermit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
-import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the writes between the check of the permit and the append. A thread that has passed the check may be held up
@@ -20,10 +20,11 @@ public final class WritesInProgress {
     /** The writes of clients among them that got a ticket. */
     private final AtomicInteger begun = new AtomicInteger();
 
-    private final ThreadLocal<Boolean> begunHere = ThreadLocal.withInitial(() -> false);
-
-    @SuppressWarnings("ThreadLocalUsage") // Each broker has its own.
-    private final ThreadLocal<Boolean> copiesHere = ThreadLocal.withInitial(() -> false);
+    /**
+     * Bound while a thread runs a client's write that got a ticket, to whether it stores a copy. The hooks of the store need to know, and
+     * RocketMQ passes them nothing but the message.
+     */
+    private final ScopedValue<Boolean> copiesHere = ScopedValue.newInstance();
 
     private volatile boolean ownWritesPass;
 
@@ -31,32 +32,37 @@ public final class WritesInProgress {
         this.permit = permit;
     }
 
-    /** Counts a write and returns its ticket; {@link #end} must follow, whatever the ticket. */
-    public long begin() {
+    /** Serves or rejects a client's write. */
+    @FunctionalInterface
+    public interface Write<T extends @Nullable Object, X extends Exception> {
+        /** @param ticket {@link WritePermit#REFUSED} without a permit */
+        T run(long ticket) throws X;
+    }
+
+    /**
+     * Counts a client's write while it runs on this thread.
+     *
+     * @param storesCopy whether it brings no message, but stores an accepted one again, as a commit and a send-back do
+     */
+    public <T extends @Nullable Object, X extends Exception> T run(boolean storesCopy, Write<T, X> write) throws X {
         // Counted before the check: a thread that revokes the permit and then sees no write running knows that none
         // will append.
         running.incrementAndGet();
-        long ticket = permit.enter();
-        setBegunHere(ticket != WritePermit.REFUSED);
-        return ticket;
+        try {
+            long ticket = permit.enter();
+            return ticket == WritePermit.REFUSED ? write.run(ticket) : runWith(ticket, storesCopy, write);
+        } finally {
+            running.decrementAndGet();
+        }
     }
 
-    /** The same for a client's request. A commit and a send-back bring no message: they store an accepted one again. */
-    long begin(int requestCode) {
-        copiesHere.set(requestCode == RequestCode.END_TRANSACTION || requestCode == RequestCode.CONSUMER_SEND_MSG_BACK);
-        return begin();
-    }
-
-    public void end() {
-        copiesHere.set(false);
-        setBegunHere(false);
-        running.decrementAndGet();
-    }
-
-    private void setBegunHere(boolean now) {
-        if (hasBegunHere() != now) {
-            begunHere.set(now);
-            begun.addAndGet(now ? 1 : -1);
+    private <T extends @Nullable Object, X extends Exception> T runWith(
+            long ticket, boolean storesCopy, Write<T, X> write) throws X {
+        begun.incrementAndGet();
+        try {
+            return ScopedValue.where(copiesHere, storesCopy).call(() -> write.run(ticket));
+        } finally {
+            begun.decrementAndGet();
         }
     }
 
@@ -72,7 +78,7 @@ public final class WritesInProgress {
 
     /** Whether this thread is storing what a client has sent. */
     boolean hasBegunHere() {
-        return begunHere.get();
+        return copiesHere.isBound();
     }
 
     /** Whether this thread is storing a message that the group has not accepted before. */
@@ -80,9 +86,14 @@ public final class WritesInProgress {
         return hasBegunHere() && !copiesHere.get();
     }
 
+    /** The ticket that a write would get now. It counts no write. */
+    public long currentTicket() {
+        return permit.enter();
+    }
+
     /** Whether a write that comes now would get a ticket. */
     public boolean mayBegin() {
-        return permit.enter() != WritePermit.REFUSED;
+        return currentTicket() != WritePermit.REFUSED;
     }
 
     /**

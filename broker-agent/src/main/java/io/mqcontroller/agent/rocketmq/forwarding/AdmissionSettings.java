@@ -1,10 +1,9 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.mqcontroller.agent.core.admission.AdmissionQueue;
-import io.mqcontroller.agent.core.admission.ClientRequest;
 import io.mqcontroller.agent.core.admission.Deadlines;
 import io.mqcontroller.agent.core.admission.ProducerTimeouts;
-import io.mqcontroller.agent.runtime.AgentRequest;
+import io.mqcontroller.agent.core.admission.RequestKind;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.apache.rocketmq.common.BrokerConfig;
@@ -25,7 +24,7 @@ public record AdmissionSettings(
             return 1_000;
         }
         return switch (kind) {
-            case SEND, OTHER_WRITE -> sendTimeoutMs();
+            case SEND, SEND_BACK, REPLY, RECALL, TRANSACTION_END -> sendTimeoutMs();
             case OFFSET_QUERY, OFFSET_COMMIT -> 5_000;
             default -> Deadlines.DEFAULT_CLIENT_TIMEOUT_MS;
         };
@@ -37,7 +36,7 @@ public record AdmissionSettings(
      * @param hasDefault tells the groups that have shown RocketMQ's default timeout
      */
     OptionalLong producerTimeoutMs(Call.Arrival arrival, Predicate<String> hasDefault) {
-        if (!arrival.isProducersSend()) {
+        if (arrival.kind() != RequestKind.SEND) {
             return OptionalLong.empty();
         }
         String group = SendField.GROUP.in(arrival.request());
@@ -45,7 +44,7 @@ public record AdmissionSettings(
         return producers.of(
                 group,
                 group.equals(MixAll.CLIENT_INNER_PRODUCER_GROUP)
-                        || arrival.hasTimeoutPerAttempt()
+                        || arrival.client().hasTimeoutPerAttempt()
                         || hasDefault.test(group));
     }
 
@@ -65,16 +64,7 @@ public record AdmissionSettings(
                 () -> Deadlines.budgetMs(sendTimeoutMs()));
     }
 
-    ClientRequest.Type typeOf(RequestKind kind, int code) {
-        if (kind == RequestKind.SEND && code != RequestCode.CONSUMER_SEND_MSG_BACK && broker.isAsyncSendEnable()) {
-            return ClientRequest.Type.SEND;
-        } else if (kind.storesMessage()) {
-            return code == RequestCode.END_TRANSACTION
-                    ? ClientRequest.Type.TRANSACTION_END
-                    : ClientRequest.Type.BLOCKING_WRITE;
-        }
-        return kind.appends() || code == AgentRequest.RESEND_STORE.code()
-                ? ClientRequest.Type.SELF_ROUTED_WRITE
-                : ClientRequest.Type.OTHER;
+    boolean isAsyncSend(RequestKind kind) {
+        return kind == RequestKind.SEND && broker.isAsyncSendEnable();
     }
 }

@@ -1,7 +1,9 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import io.mqcontroller.agent.core.admission.AdmissionQueue.Decision;
 import io.mqcontroller.agent.core.admission.ClientRequest;
 import io.mqcontroller.agent.core.admission.Deadlines.Deadline;
+import io.mqcontroller.agent.core.admission.RequestKind;
 import io.mqcontroller.agent.core.health.SendOutcome;
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
 import io.mqcontroller.agent.rocketmq.health.SendCounter;
@@ -9,24 +11,20 @@ import io.mqcontroller.agent.rocketmq.peers.ForwardedConnection;
 import io.netty.channel.Channel;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.rocketmq.common.message.MessageDecoder;
-import org.apache.rocketmq.remoting.protocol.LanguageCode;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
-import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.Type;
 
 /** Holds a client's request from its arrival to its response. */
 @NullMarked
-final class Call implements ClientRequest {
+public final class Call implements ClientRequest {
     private static final int FIELD_OVERHEAD_BYTES = 128;
     private static final int MAX_MESSAGE_ID_LENGTH = 128;
 
     private final Arrival arrival;
-    private final Type type;
+    private final boolean isAsyncSend;
     private final Deadline deadline;
     private final boolean hasKnownTimeout;
     private final long bytes;
@@ -34,12 +32,23 @@ final class Call implements ClientRequest {
     private volatile boolean answered;
     private final AtomicBoolean counted = new AtomicBoolean();
 
-    /**
-     * @param processing RocketMQ's task, which authenticates the request and calls its processor; it may run again
-     * @param threads RocketMQ's threads for that processor
-     */
+    /** Runs a call's task once the {@link RequestAdmission} has decided. A call that returns to the queue runs again. */
+    interface Runner {
+        /** Runs it on the calling thread. */
+        void run(Decision<Call> decision);
+
+        /** Runs it in RocketMQ's pool for its request code, or throws if that is full. */
+        void submit(Decision<Call> decision);
+    }
+
+    /** @param task RocketMQ's task, which authenticates the request and calls its processor */
     record Arrival(
-            RequestKind kind, Channel channel, RemotingCommand request, Runnable processing, ExecutorService threads) {
+            RequestKind kind,
+            ClientPolicy client,
+            Channel channel,
+            RemotingCommand request,
+            Runnable task,
+            Runner runner) {
         /** Includes the client's host, so that no client can use up the time of another. */
         Optional<String> messageId() {
             String properties = SendField.PROPERTIES.in(request);
@@ -49,30 +58,17 @@ final class Call implements ClientRequest {
                     .map(id -> ClientProcesses.hostOf(channel) + id);
         }
 
-        boolean isProducersSend() {
-            return kind == RequestKind.SEND && request.getCode() != RequestCode.CONSUMER_SEND_MSG_BACK;
-        }
-
-        boolean isFromGrpcClient() {
-            return isProducersSend() && ProxyRequests.isGrpcSend(request);
-        }
-
-        /** The Java remoting client has one timeout for all attempts. */
-        boolean hasTimeoutPerAttempt() {
-            return request.getLanguage() == LanguageCode.GO || isFromGrpcClient();
-        }
-
         /** Whether it is a send that comes from its client's own loop of retries. */
         boolean isOwnSend() {
-            return kind == RequestKind.SEND && !ProxyForwarder.isForwarded(request);
+            return kind.isSend() && !ForwardedRequests.isForwarded(request);
         }
     }
 
     /** @param hasKnownTimeout whether the deadline comes from {@code producerTimeoutMillis} */
-    Call(Arrival arrival, Type type, Deadline deadline, boolean hasKnownTimeout) {
+    Call(Arrival arrival, boolean isAsyncSend, Deadline deadline, boolean hasKnownTimeout) {
         this.hasKnownTimeout = hasKnownTimeout;
         this.arrival = arrival;
-        this.type = type;
+        this.isAsyncSend = isAsyncSend;
         this.deadline = deadline;
         bytes = sizeOf(arrival.request());
         attempts = new SendAttempts(arrival.request());
@@ -125,7 +121,7 @@ final class Call implements ClientRequest {
 
     /** Counts the first outcome of a producer's send. A message fails once, however often its client retries it. */
     void countIn(SendCounter sends, SendOutcome outcome, @Nullable String remark) {
-        if (arrival.isOwnSend() && arrival.isProducersSend() && counted.compareAndSet(false, true)) {
+        if (arrival.isOwnSend() && kind() == RequestKind.SEND && counted.compareAndSet(false, true)) {
             SendOutcome seen = outcome != SendOutcome.INVALID && isAbandoned() ? SendOutcome.ABANDONED : outcome;
             if (!seen.isFailure() || (!deadline.ofRetry() && sends.isNewFailure(arrival.messageId(), deadlineMs()))) {
                 sends.count(seen, remark);
@@ -139,14 +135,23 @@ final class Call implements ClientRequest {
         }
     }
 
+    boolean isForwarded() {
+        return ForwardedRequests.isForwarded(request());
+    }
+
     @Override
-    public Type type() {
-        return type;
+    public RequestKind kind() {
+        return arrival.kind();
+    }
+
+    @Override
+    public boolean isAsyncSend() {
+        return isAsyncSend;
     }
 
     @Override
     public Origin origin() {
-        if (ProxyForwarder.isForwarded(request())) {
+        if (isForwarded()) {
             return Origin.FORMER_MASTER;
         }
         return ForwardedConnection.isForwarded(arrival.channel()) ? Origin.COMPANION : Origin.CLIENT;

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.forwarding;
 import io.mqcontroller.agent.companion.OpenCalls;
 import io.mqcontroller.agent.core.LostCall;
 import io.mqcontroller.agent.core.LostCall.Kind;
+import io.mqcontroller.agent.core.admission.RequestKind;
 import io.mqcontroller.agent.rocketmq.fencing.CallsInFlight;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientProcesses.Connection;
 import io.netty.channel.Channel;
@@ -28,7 +29,7 @@ final class CallJournal {
         Connection connection = ClientProcesses.find(channel).orElse(null);
         OpenCalls calls = table.get().orElse(null);
         // A broker that forwards a request has given it another number, and notices the exit itself.
-        if (connection == null || calls == null || ProxyForwarder.isForwarded(request)) {
+        if (connection == null || calls == null || ForwardedRequests.isForwarded(request)) {
             return;
         }
         long session = connection.session();

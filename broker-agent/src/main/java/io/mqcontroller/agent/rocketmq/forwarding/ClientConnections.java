@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.mqcontroller.agent.companion.ProxyHeader;
+import io.mqcontroller.agent.core.admission.RequestKind;
 import io.mqcontroller.agent.core.health.ClientCensus;
 import io.mqcontroller.agent.rocketmq.compat.ClientVersion;
 import io.mqcontroller.agent.rocketmq.fencing.CallsInFlight;
@@ -46,9 +47,12 @@ public final class ClientConnections implements RequestPipeline {
     /** Bounds the search for different examples, because one host can have thousands of connections. */
     private static final int MAX_DESCRIBED = 200;
 
-    private static final Set<Integer> OF_APPLICATIONS = Set.copyOf(RequestKind.codesOf(EnumSet.of(
+    private static final Set<Integer> OF_APPLICATIONS = Set.copyOf(RequestCodes.where(EnumSet.of(
             RequestKind.SEND,
-            RequestKind.OTHER_WRITE,
+            RequestKind.SEND_BACK,
+            RequestKind.REPLY,
+            RequestKind.RECALL,
+            RequestKind.TRANSACTION_END,
             RequestKind.PULL,
             RequestKind.POP,
             RequestKind.ORDERED_POP,

@@ -2,14 +2,14 @@ package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.mqcontroller.agent.companion.OpenCalls;
 import io.mqcontroller.agent.core.LostCall;
-import io.mqcontroller.agent.core.admission.Availability;
+import io.mqcontroller.agent.core.admission.RequestKind;
+import io.mqcontroller.agent.core.admission.RoutingState;
 import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.jobs.TaskQueue;
 import io.mqcontroller.agent.jobs.Wait;
-import io.mqcontroller.agent.rocketmq.compat.ArrivalExecutor;
-import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Follows the role changes and the stop of a broker: derives its {@link RoutingState}, and moves its clients to the next master. */
 @NullMarked
@@ -35,6 +36,8 @@ public final class ClientForwarding {
 
     /** Clients refresh their routes every 30 s, and send a heartbeat a second later. */
     private static final long ARRIVAL_MS = 35_000;
+
+    private static final int MAX_WAITING_AT_STOP = 65_535;
 
     private final RoutedBroker broker;
     private final BooleanSupplier hasPermit;
@@ -53,6 +56,7 @@ public final class ClientForwarding {
     private volatile long formerMasterUntilMs = Long.MIN_VALUE;
     private volatile long quietFromMs = Long.MIN_VALUE;
     private volatile boolean stopping;
+    private volatile @Nullable ExecutorService threadsAtStop;
     private volatile long expectsClientsUntilMs = Long.MIN_VALUE;
 
     /**
@@ -76,7 +80,12 @@ public final class ClientForwarding {
         masters = new MasterLookup(broker, hasPermit, () -> stopping);
         journal = new CallJournal(openCalls, nowMs);
         lostCalls = new LostCalls(nowMs, new TaskQueue(JobKind.ANSWER_LOST_CALLS)::offerAfter);
-        admission = new RequestAdmission(broker, this, nowMs);
+        admission = new RequestAdmission(
+                broker.admissionSettings(),
+                broker::commitRule,
+                () -> state(hasPermit.getAsBoolean()),
+                masters::current,
+                nowMs);
         relay = new Relay(forwarder, masters, broker::logTip, admission, nowMs);
         sessions = new ClientSessions(relay, lostCalls.processes(), admission::unfinishedSends);
     }
@@ -85,37 +94,18 @@ public final class ClientForwarding {
         return admission;
     }
 
-    /** The routing table's verdict on sends, as the admission needs it. */
-    Availability availability() {
-        return switch (RequestKind.SEND.routeIn(state(hasPermit.getAsBoolean()))) {
-            case SERVE, COPY -> Availability.WRITABLE;
-            case HOLD -> Availability.BELOW_MINIMUM;
-            case REJECT -> Availability.FENCED;
-            case FORWARD -> {
-                if (relay.isClosed()) {
-                    yield Availability.FENCED;
-                }
-                yield masters.current().isPresent() ? Availability.FORWARDING : Availability.SEEKING_MASTER;
-            }
-        };
-    }
-
     /** Takes a producer's send once it is authenticated. */
     void onSend(ChannelHandlerContext client, RemotingCommand send) {
         connections.onSend(client);
         lostCalls.processes().onSend(client.channel(), send);
     }
 
-    /** Records each poll before it waits for one of these threads, because a busy master is killed with polls in that queue. */
-    public ExecutorService recordingPolls(RequestKind kindOfCode, ExecutorService threads) {
-        return new ArrivalExecutor(
-                (channel, request) -> {
-                    RequestKind kind = kindOfCode.refinedBy(request);
-                    if (kind.isPoll()) {
-                        journal.onCall(kind, channel, request);
-                    }
-                },
-                threads);
+    RoutedBroker broker() {
+        return broker;
+    }
+
+    ClientSessions sessions() {
+        return sessions;
     }
 
     CallJournal journal() {
@@ -127,17 +117,9 @@ public final class ClientForwarding {
         lostCalls.onHandOver(calls);
     }
 
-    Optional<String> master() {
-        return masters.current();
-    }
-
     CompletableFuture<Optional<RemotingCommand>> forwardOnce(ChannelHandlerContext client, Call write, String target) {
         quietFromMs = nowMs.getAsLong() + QUIET_MS;
         return relay.forwardOnce(client, write, target);
-    }
-
-    public RequestRouter router(WritesInProgress writes) {
-        return new RequestRouter(broker, writes, this, sessions, new UnansweredQueries(nowMs));
     }
 
     RoutingState state(boolean permitted) {
@@ -145,7 +127,7 @@ public final class ClientForwarding {
             return broker.commitRule().hasMinimum() ? RoutingState.MASTER : RoutingState.BELOW_MINIMUM;
         }
         if (stopping) {
-            return RoutingState.STOPPING;
+            return relay.isClosed() ? RoutingState.CLOSED : RoutingState.STOPPING;
         }
         if (isFormerMaster()) {
             return RoutingState.FORMER_MASTER;
@@ -164,8 +146,9 @@ public final class ClientForwarding {
         return nowMs.getAsLong() < formerMasterUntilMs;
     }
 
-    CompletableFuture<Optional<RemotingCommand>> forward(
-            RequestKind kind, ChannelHandlerContext client, RemotingCommand request) {
+    CompletableFuture<Optional<RemotingCommand>> forward(ChannelHandlerContext client, Call call) {
+        RequestKind kind = call.kind();
+        RemotingCommand request = call.request();
         CompletableFuture<Void> turn = sessions.turnOf(client.channel());
         if (kind.isPoll() && !turn.isDone()) {
             // A role change wakes all polls, and each would open a connection. One that has waited for long gets an
@@ -174,13 +157,12 @@ public final class ClientForwarding {
             return turn.thenApply(begun -> nowMs.getAsLong() < forwardUntilMs)
                     .completeOnTimeout(
                             false, Math.max(Relay.HOLD_MS, LongPolls.waitMs(kind, request)), TimeUnit.MILLISECONDS)
-                    .thenCompose(begun -> begun
-                            ? forward(kind, client, request)
-                            : CompletableFuture.completedFuture(Optional.empty()));
+                    .thenCompose(begun ->
+                            begun ? forward(client, call) : CompletableFuture.completedFuture(Optional.empty()));
         }
-        return relay.forward(kind, client, request).whenComplete((response, failure) -> {
-            // Clients that know the new master still send heartbeats here, and tools look things up.
-            if (response.isPresent() && kind != RequestKind.SESSION && kind != RequestKind.LOOKUP) {
+        long dueMs = call.isAnsweredByDeadline() ? call.deadlineMs() : admission.deadlineFromNow(kind, request);
+        return relay.forward(kind, client, request, dueMs).whenComplete((response, failure) -> {
+            if (response.isPresent() && kind.showsRoute()) {
                 quietFromMs = nowMs.getAsLong() + QUIET_MS;
             }
         });
@@ -260,6 +242,16 @@ public final class ClientForwarding {
     public void beginStop() {
         stopping = isFormerMaster();
         onRoleChange();
+    }
+
+    /** Moves the requests of clients to a queue that outlives the store, with which RocketMQ stops its own threads. */
+    public void outliveStore() {
+        threadsAtStop = new TaskQueue(JobKind.FORWARD_AT_STOP, MAX_WAITING_AT_STOP);
+    }
+
+    /** The threads that do the work of one of RocketMQ's pools now. */
+    ExecutorService threadsFor(ExecutorService pool) {
+        return Objects.requireNonNullElse(threadsAtStop, pool);
     }
 
     /** Whether the ports must stay open for {@link #awaitClientsGone}. */

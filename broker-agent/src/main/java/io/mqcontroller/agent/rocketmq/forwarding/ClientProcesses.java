@@ -104,7 +104,7 @@ final class ClientProcesses {
     }
 
     void onSend(Channel channel, RemotingCommand send) {
-        if (ProxyForwarder.isForwarded(send)) {
+        if (ForwardedRequests.isForwarded(send)) {
             return;
         }
         String properties = SendField.PROPERTIES.in(send);

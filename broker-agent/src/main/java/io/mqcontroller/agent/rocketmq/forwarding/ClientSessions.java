@@ -1,5 +1,7 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import io.mqcontroller.agent.core.admission.RequestKind;
+import io.mqcontroller.agent.core.admission.Route;
 import io.mqcontroller.agent.jobs.JobKind;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;

@@ -15,7 +15,6 @@ import java.util.stream.Collectors;
 import org.apache.rocketmq.broker.client.ClientChannelInfo;
 import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
 import org.apache.rocketmq.broker.client.ConsumerManager;
-import org.apache.rocketmq.remoting.RPCHook;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -26,7 +25,7 @@ import org.apache.rocketmq.remoting.protocol.header.GetConsumerListByGroupRespon
  * Lists each consumer of a group once, where RocketMQ lists it for each connection. After a failover, a consumer reaches the new master
  * both directly and through a Service, a virtual IP or the companion. No consumer would take the queues of its second entry.
  */
-public record DistinctConsumers(ConsumerManager consumers) implements RPCHook {
+public record DistinctConsumers(ConsumerManager consumers) {
     private static final Comparator<ClientChannelInfo> PREFERRED = Comparator.comparing(DistinctConsumers::isForwarded)
             .reversed()
             .thenComparingLong(ClientChannelInfo::getLastUpdateTimestamp);
@@ -54,8 +53,7 @@ public record DistinctConsumers(ConsumerManager consumers) implements RPCHook {
     }
 
     /** The broker assigns queues by its own list, so only each client's newest connection stays, and a direct one if possible. */
-    @Override
-    public void doBeforeRequest(String address, RemotingCommand request) {
+    public void beforeLookup(RemotingCommand request) {
         if (request.getCode() != RequestCode.QUERY_ASSIGNMENT || request.getBody() == null) {
             return;
         }
@@ -77,11 +75,9 @@ public record DistinctConsumers(ConsumerManager consumers) implements RPCHook {
         return ForwardedConnection.isForwarded(client.getChannel());
     }
 
-    @Override
-    public void doAfterResponse(String address, RemotingCommand request, RemotingCommand response) {
-        if (request.getCode() != RequestCode.GET_CONSUMER_LIST_BY_GROUP
-                || response == null
-                || response.getBody() == null) {
+    /** Takes RocketMQ's response to a request for the consumers of a group. */
+    public void removeDuplicates(RemotingCommand response) {
+        if (response == null || response.getBody() == null) {
             return;
         }
         GetConsumerListByGroupResponseBody list =

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.forwarding;
 import io.mqcontroller.agent.truncation.LogRecord;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.rocketmq.common.message.MessageAccessor;
 import org.apache.rocketmq.common.message.MessageDecoder;
@@ -18,20 +19,23 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Joins a {@link RepeatedSend} to the copy that its lost attempt has stored. RocketMQ is told that the copy is unconfirmed, and builds
- * its usual response. {@link RequestAdmission} keeps that response until the replicas have the copy.
+ * its usual response. The dispatcher keeps that response until the replicas have the copy.
  *
  * <p>A client's own retry is stored again. It looks exactly like an application that sends one message to a second queue on purpose.
  */
 @NullMarked
 public final class JoinHook implements PutMessageHook {
     private final CopySearch search;
+    private final Supplier<@Nullable SendAttempts> currentSend;
 
-    public JoinHook(DefaultMessageStore store) {
-        this(new CopySearch(store, CopySearch.MAX_SEARCHED_BYTES));
+    /** @param currentSend the attempts of the send that the calling thread is storing, if any */
+    public JoinHook(DefaultMessageStore store, Supplier<@Nullable SendAttempts> currentSend) {
+        this(new CopySearch(store, CopySearch.MAX_SEARCHED_BYTES), currentSend);
     }
 
-    JoinHook(CopySearch search) {
+    JoinHook(CopySearch search, Supplier<@Nullable SendAttempts> currentSend) {
         this.search = search;
+        this.currentSend = currentSend;
     }
 
     @Override
@@ -41,14 +45,14 @@ public final class JoinHook implements PutMessageHook {
 
     @Override
     public @Nullable PutMessageResult executeBeforePutMessage(MessageExt message) {
-        Call call = RequestAdmission.currentCall();
-        LogTip before = call == null ? null : call.attempts().lostAfter().orElse(null);
-        if (call == null || before == null) {
+        SendAttempts attempts = currentSend.get();
+        LogTip before = attempts == null ? null : attempts.lostAfter().orElse(null);
+        if (attempts == null || before == null) {
             return null;
         }
         CopySearch.Result found = search.find(message, before);
         if (found.whole()) {
-            call.attempts().onJoined(found.records().getLast().end());
+            attempts.onJoined(found.records().getLast().end());
             return resultOf(message, found.records());
         }
         // The client does not know of the repetition, so it expects no duplicate.

@@ -1,6 +1,8 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.mqcontroller.agent.core.LostCall;
+import io.mqcontroller.agent.core.admission.RequestKind;
+import io.mqcontroller.agent.rocketmq.compat.RequestFields;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.util.AttributeKey;
@@ -27,7 +29,7 @@ final class LongPolls {
         if (!waits(kind, poll)) {
             return RemotingCommand.createResponseCommand(ResponseCode.SYSTEM_BUSY, REMARK);
         }
-        return emptyResponse(lostKindOf(kind), RequestKind.field(poll, "queueOffset"));
+        return emptyResponse(lostKindOf(kind), RequestFields.get(poll, "queueOffset"));
     }
 
     /** Describes a poll for the case that this broker exits before its response. */
@@ -39,7 +41,7 @@ final class LongPolls {
 
     private static OptionalLong queueOffsetOf(RemotingCommand pull) {
         try {
-            return OptionalLong.of(Long.parseLong(RequestKind.field(pull, "queueOffset")));
+            return OptionalLong.of(Long.parseLong(RequestFields.get(pull, "queueOffset")));
         } catch (NumberFormatException malformed) {
             return OptionalLong.empty();
         }
@@ -93,15 +95,15 @@ final class LongPolls {
 
     private static boolean waits(RequestKind kind, RemotingCommand poll) {
         if (kind != RequestKind.PULL) {
-            return POSITIVE.matcher(RequestKind.field(poll, "pollTime")).matches();
+            return POSITIVE.matcher(RequestFields.get(poll, "pollTime")).matches();
         }
-        String flags = RequestKind.field(poll, "sysFlag");
+        String flags = RequestFields.get(poll, "sysFlag");
         return SMALL_NUMBER.matcher(flags).matches() && PullSysFlag.hasSuspendFlag(Integer.parseInt(flags));
     }
 
     /** How long the client lets a broker hold this poll. */
     static long waitMs(RequestKind kind, RemotingCommand poll) {
-        String millis = RequestKind.field(poll, kind == RequestKind.PULL ? "suspendTimeoutMillis" : "pollTime");
+        String millis = RequestFields.get(poll, kind == RequestKind.PULL ? "suspendTimeoutMillis" : "pollTime");
         return waits(kind, poll) && SMALL_NUMBER.matcher(millis).matches() ? Long.parseLong(millis) : 0;
     }
 

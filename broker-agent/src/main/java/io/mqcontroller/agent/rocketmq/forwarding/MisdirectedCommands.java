@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import io.mqcontroller.agent.core.admission.RequestKind;
 import io.mqcontroller.agent.rocketmq.compat.ClientInternals;
 import io.mqcontroller.agent.rocketmq.peers.ForwardedConnection;
 import io.netty.channel.ChannelHandlerContext;
@@ -24,7 +25,7 @@ public final class MisdirectedCommands implements RequestPipeline {
             "GET_TOPIC_CONFIG GET_SUBSCRIPTIONGROUP_CONFIG AUTH_GET_USER AUTH_GET_ACL";
 
     private final Set<Integer> forTheGroup = Stream.concat(
-                    RequestKind.codesOf(kind -> kind != RequestKind.ADMIN).stream(),
+                    RequestCodes.where(kind -> kind != RequestKind.ADMIN).stream(),
                     Stream.of(FOR_PROXIES.split(" ")).flatMap(name -> ClientInternals.requestCode(name).stream()))
             .collect(Collectors.toUnmodifiableSet());
     private final Supplier<String> ownAddress;

@@ -77,7 +77,7 @@ final class NewConnections {
         }
 
         synchronized void onRequest(RemotingCommand request) {
-            useful |= !RepeatedSend.SENDS.contains(request.getCode()) || ++sends > MAX_WASTED_SENDS;
+            useful |= !RequestCodes.SENDS.contains(request.getCode()) || ++sends > MAX_WASTED_SENDS;
         }
 
         /** The handlers are removed after this. */

@@ -11,8 +11,6 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.util.AttributeKey;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.HashMap;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -20,28 +18,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.remoting.common.RemotingHelper;
 import org.apache.rocketmq.remoting.netty.NettyClientConfig;
 import org.apache.rocketmq.remoting.netty.TlsHelper;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
-import org.apache.rocketmq.remoting.protocol.SerializeType;
 
 /**
  * Forwards requests with the client's signature, over one connection per client that begins with a {@link ProxyHeader}. The broker's
  * own client would sign them as the brokers' super user, from the brokers' address.
  */
 public final class ProxyForwarder implements Forwarder {
-    /** Field of a request that another broker has forwarded, and that is not forwarded once more. */
-    private static final String FORWARDED_FIELD = "_mqcPassedOn";
-
-    /** Begins the remark of a forwarded request, which no signature covers and RocketMQ ignores. */
-    private static final String REMAINING_PREFIX = "_mqcRemainingMs=";
-
-    private static final Pattern REMAINING = Pattern.compile(REMAINING_PREFIX + "(\\d{1,9})");
-
     /** The master responds this much earlier, so that its verdict reaches the client. */
     private static final long RETURN_MS = 50;
 
@@ -75,26 +62,16 @@ public final class ProxyForwarder implements Forwarder {
                 CLOSE_WITHIN_MS);
     }
 
-    /** The time that the forwarder has left for this request; unlimited if it names none. */
-    static long remainingMs(RemotingCommand request) {
-        Matcher remaining = REMAINING.matcher(Objects.requireNonNullElse(request.getRemark(), ""));
-        return remaining.lookingAt() ? Long.parseLong(remaining.group(1)) : Long.MAX_VALUE;
-    }
-
-    static boolean isForwarded(RemotingCommand request) {
-        return request.getExtFields() != null && request.getExtFields().containsKey(FORWARDED_FIELD);
-    }
-
     @Override
     public CompletableFuture<RemotingCommand> forward(
             ChannelHandlerContext ctx, RemotingCommand request, String broker, long timeoutMs, BooleanSupplier inTurn) {
         CompletableFuture<RemotingCommand> response =
                 new CompletableFuture<RemotingCommand>().orTimeout(timeoutMs, TimeUnit.MILLISECONDS);
-        RemotingCommand copy = copyOf(request);
+        RemotingCommand copy = ForwardedRequests.copyOf(request);
         long dueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs - RETURN_MS);
         // Stamped when it is written, because the connection may still have to open.
-        Runnable stamp = () ->
-                copy.setRemark(REMAINING_PREFIX + Math.max(0, -Clock.msSince(dueNanos)) + RepeatedSend.markOf(request));
+        Runnable stamp = () -> copy.setRemark(
+                ForwardedRequests.remarkFor(Math.max(0, -Clock.msSince(dueNanos))) + RepeatedSend.markOf(request));
         boolean oneWay = request.isOnewayRPC();
         withUpstream(ctx.channel(), broker, oneWay, response, upstream -> {
             if (inTurn.getAsBoolean()) {
@@ -167,18 +144,5 @@ public final class ProxyForwarder implements Forwarder {
     private static Optional<ProxyHeader> headerFor(Channel client) {
         return ProxyHeader.parseAddress(RemotingHelper.parseChannelRemoteAddr(client))
                 .map(source -> new ProxyHeader(source, BornHosts.of(client).orElse(source)));
-    }
-
-    static RemotingCommand copyOf(RemotingCommand request) {
-        RemotingCommand copy = RemotingCommand.createRequestCommand(request.getCode(), null);
-        copy.setLanguage(request.getLanguage());
-        copy.setVersion(request.getVersion());
-        copy.setExtFields(request.getExtFields() == null ? new HashMap<>() : new HashMap<>(request.getExtFields()));
-        // A signature covers the values of the fields, so an empty value leaves it valid. Only JSON keeps an empty
-        // value.
-        copy.getExtFields().put(FORWARDED_FIELD, "");
-        copy.setSerializeTypeCurrentRPC(SerializeType.JSON);
-        copy.setBody(request.getBody());
-        return copy;
     }
 }

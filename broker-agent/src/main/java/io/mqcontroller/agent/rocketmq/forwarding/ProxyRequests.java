@@ -28,7 +28,7 @@ final class ProxyRequests {
             String body = request.getBody() == null ? "" : new String(request.getBody(), StandardCharsets.UTF_8);
             return !body.contains(OWN_TOPIC) && !body.contains(OWN_CLIENT);
         }
-        return RepeatedSend.SENDS.contains(request.getCode())
+        return RequestCodes.SENDS.contains(request.getCode())
                 && !isGrpcSend(request)
                 && !SendField.TOPIC.in(request).equals(OWN_TOPIC);
     }

@@ -1,8 +1,10 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.mqcontroller.agent.core.admission.Deadlines;
+import io.mqcontroller.agent.core.admission.RequestKind;
 import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.jobs.TaskQueue;
+import io.mqcontroller.agent.rocketmq.compat.RequestFields;
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
 import io.mqcontroller.proto.log.LogLimiter;
 import io.netty.channel.ChannelHandlerContext;
@@ -46,7 +48,7 @@ final class Relay {
     /** A larger request takes several of those slots, so that all together fill at most a quarter of the heap. */
     private static final long SLOT_BYTES = Math.ceilDiv(Runtime.getRuntime().maxMemory() / 4, MAX_WAITING);
 
-    /** Leaves the router the time to respond without a master. */
+    /** Leaves the dispatcher the time to respond without a master. */
     private static final long FALLBACK_MS = 50;
 
     /** Longer than a master holds a poll of a default client or proxy. */
@@ -100,16 +102,22 @@ final class Relay {
         this.nowMs = nowMs;
     }
 
-    /** The response for the client; empty if no master has taken the request in time, or too many are waiting. Does not block. */
+    /** Forwards a request whose time counts from now. */
     CompletableFuture<Optional<RemotingCommand>> forward(
             RequestKind kind, ChannelHandlerContext client, RemotingCommand request) {
+        return forward(kind, client, request, admission.deadlineFromNow(kind, request));
+    }
+
+    /** The response for the client; empty if no master has taken the request in time, or too many are waiting. Does not block. */
+    CompletableFuture<Optional<RemotingCommand>> forward(
+            RequestKind kind, ChannelHandlerContext client, RemotingCommand request, long responseDueMs) {
         int needed = Math.clamp(Math.ceilDiv(Call.sizeOf(request), SLOT_BYTES), 1, MAX_WAITING);
         if (closed || !slots.tryAcquire(needed)) {
             return CompletableFuture.completedFuture(
                     kind.isPoll() ? Optional.of(WriteAnswers.refused(request)) : Optional.empty());
         }
         long arrivedMs = nowMs.getAsLong();
-        long deadlineMs = admission.deadlineOf(kind, request) - FALLBACK_MS;
+        long deadlineMs = responseDueMs - FALLBACK_MS;
         Entry entry = new Entry(
                 arrivals.incrementAndGet(), arrivedMs, deadlineMs, kind, client, request, new CompletableFuture<>());
         entry.result().thenRun(() -> slots.release(needed));
@@ -129,7 +137,7 @@ final class Relay {
         if (master == null) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        Optional<LogTip> before = write.arrival().isProducersSend() ? log.get() : Optional.empty();
+        Optional<LogTip> before = write.kind() == RequestKind.SEND ? log.get() : Optional.empty();
         if (before.isPresent()) {
             write.attempts().onForwarding(identicalSends);
         }
@@ -301,7 +309,7 @@ final class Relay {
     }
 
     static boolean isFromMaster(RemotingCommand response) {
-        return !RequestKind.field(response, RELAYED_FIELD).isEmpty();
+        return !RequestFields.get(response, RELAYED_FIELD).isEmpty();
     }
 
     private static RemotingCommand relayed(RemotingCommand response, String master) {

@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
-import io.netty.channel.ChannelHandlerContext;
+import io.mqcontroller.agent.rocketmq.compat.RequestFields;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
@@ -8,11 +8,10 @@ import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a master confirm a change of users or ACLs that it has just made for another replica. {@code mqadmin -c} sends the change to every
@@ -36,34 +35,23 @@ public final class RepeatedChanges {
         this.nowMs = nowMs;
     }
 
-    public NettyRequestProcessor around(NettyRequestProcessor local) {
-        return new NettyRequestProcessor() {
-            @Override
-            public @Nullable RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request)
-                    throws Exception {
-                RemotingCommand response = local.processRequest(ctx, request);
-                if (response != null) {
-                    onResponse(request, response);
-                }
-                return response;
-            }
-
-            @Override
-            public boolean rejectRequest() {
-                return local.rejectRequest();
-            }
-        };
+    /** Whether RocketMQ has rejected a change only because its result holds already. */
+    static boolean isAlreadyMade(RemotingCommand request, RemotingCommand response) {
+        String remark = String.valueOf(response.getRemark());
+        return (request.getCode() == RequestCode.AUTH_CREATE_USER && remark.contains("user is existed"))
+                || (request.getCode() == RequestCode.AUTH_DELETE_ACL && remark.contains("acl is not exist"));
     }
 
-    private synchronized void onResponse(RemotingCommand request, RemotingCommand response) {
-        Made now = new Made(subjectOf(request), ProxyForwarder.isForwarded(request), nowMs.getAsLong());
+    /** Takes RocketMQ's response to a change, and turns it into a success if the change is a repetition. */
+    public synchronized void onResponse(RemotingCommand request, RemotingCommand response) {
+        Made now = new Made(subjectOf(request), ForwardedRequests.isForwarded(request), nowMs.getAsLong());
         made.removeIf(earlier -> now.atMs() - earlier.atMs() > REMEMBERED_MS);
         if (response.getCode() == ResponseCode.SUCCESS) {
             made.add(now);
             if (made.size() > MAX_REMEMBERED) {
                 made.remove();
             }
-        } else if (ConfirmationHook.isAlreadyMade(request, response)
+        } else if (isAlreadyMade(request, response)
                 && made.stream()
                         .anyMatch(earlier ->
                                 earlier.subject().equals(now.subject()) && (earlier.forwarded() || now.forwarded()))) {
@@ -74,7 +62,7 @@ public final class RepeatedChanges {
 
     private static String subjectOf(RemotingCommand request) {
         return Stream.of("username", "subject", "policyType", "resource")
-                .map(name -> RequestKind.field(request, name))
+                .map(name -> RequestFields.get(request, name))
                 .collect(Collectors.joining(
                         "\n",
                         request.getCode() + "\n",

@@ -2,12 +2,10 @@ package io.mqcontroller.agent.rocketmq.forwarding;
 
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
-import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -23,14 +21,10 @@ public final class RepeatedSend {
     private static final String PREFIX = " _mqcRepeats=";
     private static final Pattern MARK = Pattern.compile(PREFIX + "(\\d{1,4}),(\\d{1,9}),(\\d{1,18})$");
 
-    /** The codes of a producer's sends. */
-    static final Set<Integer> SENDS =
-            Set.of(RequestCode.SEND_MESSAGE, RequestCode.SEND_MESSAGE_V2, RequestCode.SEND_BATCH_MESSAGE);
-
     private RepeatedSend() {}
 
     static RemotingCommand of(RemotingCommand send, LogTip before) {
-        RemotingCommand repeated = ProxyForwarder.copyOf(send);
+        RemotingCommand repeated = ForwardedRequests.copyOf(send);
         repeated.setCode(CODE);
         repeated.setRemark(PREFIX + send.getCode() + "," + before.epoch() + "," + Math.max(0, before.end()));
         return repeated;
@@ -47,7 +41,7 @@ public final class RepeatedSend {
             return Optional.empty();
         }
         Matcher mark = MARK.matcher(Objects.requireNonNullElse(request.getRemark(), ""));
-        if (!mark.find() || !SENDS.contains(Integer.parseInt(mark.group(1)))) {
+        if (!mark.find() || !RequestCodes.SENDS.contains(Integer.parseInt(mark.group(1)))) {
             throw new RejectedExecutionException("a repeated send does not name its first attempt");
         }
         request.setCode(Integer.parseInt(mark.group(1)));

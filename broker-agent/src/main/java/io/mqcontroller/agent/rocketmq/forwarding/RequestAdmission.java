@@ -1,13 +1,14 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.admission.AdmissionQueue;
 import io.mqcontroller.agent.core.admission.AdmissionQueue.Decision;
-import io.mqcontroller.agent.core.admission.Availability;
-import io.mqcontroller.agent.core.admission.ClientRequest.Type;
 import io.mqcontroller.agent.core.admission.Deadlines;
 import io.mqcontroller.agent.core.admission.Deadlines.Deadline;
 import io.mqcontroller.agent.core.admission.DefaultProducers;
-import io.mqcontroller.agent.core.admission.Verdict;
+import io.mqcontroller.agent.core.admission.RequestKind;
+import io.mqcontroller.agent.core.admission.Route;
+import io.mqcontroller.agent.core.admission.RoutingState;
 import io.mqcontroller.agent.core.health.SendOutcome;
 import io.mqcontroller.agent.jobs.OwnThread;
 import io.mqcontroller.agent.rocketmq.fencing.CallsInFlight;
@@ -15,7 +16,6 @@ import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
 import io.mqcontroller.agent.rocketmq.health.SendCounter;
 import io.mqcontroller.agent.runtime.AgentFailure;
 import io.mqcontroller.agent.runtime.WakeUpBatch;
-import io.netty.channel.ChannelHandlerContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -25,14 +25,15 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
-import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
-import org.apache.rocketmq.remoting.netty.RequestTask;
+import java.util.function.Supplier;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
-/** Drives the {@link AdmissionQueue}: reports requests and responses to it, and carries out its decisions. For any thread; never blocks. */
+/**
+ * Drives the {@link AdmissionQueue}: gives each call its deadline, starts it on a thread when the queue says so, and writes the queue's
+ * rejections. For any thread; never blocks.
+ */
 @NullMarked
 public final class RequestAdmission {
     /** The permit announces no change, so it is polled while requests are held. */
@@ -43,12 +44,10 @@ public final class RequestAdmission {
     /** A longer series would leave the slaves and the clients idle meanwhile. */
     private static final int SENDS_PER_WAKE_UP = 32;
 
-    /** RocketMQ's task passes only the request on to its processor. */
-    private static final ThreadLocal<@Nullable Attempt> CURRENT = new ThreadLocal<>();
-
     private final AdmissionSettings settings;
-    private final ClientForwarding forwarding;
-    private final RoutedBroker broker;
+    private final Supplier<CommitRule> rule;
+    private final Supplier<RoutingState> state;
+    private final Supplier<Optional<String>> master;
     private final LongSupplier nowMs;
     private final AdmissionQueue<Call> queue;
     private final Deadlines deadlines = new Deadlines();
@@ -61,23 +60,17 @@ public final class RequestAdmission {
     private final Thread timer = OwnThread.SEND_DEADLINES.newThread(AgentFailure.ifEnds(this::poll));
     private volatile long pollMs = IDLE_POLL_MS;
 
-    /** One run of a request's task. */
-    private static final class Attempt {
-        final Decision<Call> decision;
-        boolean continuesLater;
-
-        /** Whether the store still holds the send after the run; see {@link #onProcessed}. */
-        boolean awaitsStore;
-
-        Attempt(Decision<Call> decision) {
-            this.decision = decision;
-        }
-    }
-
-    RequestAdmission(RoutedBroker broker, ClientForwarding forwarding, LongSupplier nowMs) {
-        this.broker = broker;
-        settings = broker.admissionSettings();
-        this.forwarding = forwarding;
+    /** @param master is asked only while this broker forwards sends */
+    RequestAdmission(
+            AdmissionSettings settings,
+            Supplier<CommitRule> rule,
+            Supplier<RoutingState> state,
+            Supplier<Optional<String>> master,
+            LongSupplier nowMs) {
+        this.settings = settings;
+        this.rule = rule;
+        this.state = state;
+        this.master = master;
         this.nowMs = nowMs;
         queue = new AdmissionQueue<>(settings.limits());
         threadCount = settings.limits().threads() + 1;
@@ -139,145 +132,55 @@ public final class RequestAdmission {
         return queue.unfinishedSends();
     }
 
-    /** The deadline of the request that the calling thread is processing. Any other, and a poll, gets a new one. */
-    public long deadlineOf(RequestKind kind, RemotingCommand request) {
-        return attemptOf(request)
-                .map(attempt -> attempt.decision.request())
-                .filter(Call::isAnsweredByDeadline)
-                .map(Call::deadlineMs)
-                .orElseGet(() ->
-                        nowMs.getAsLong() + Deadlines.budgetMs(settings.clientTimeoutMs(kind, request.getCode())));
+    /** The deadline that a request gets if its time counts from now. */
+    long deadlineFromNow(RequestKind kind, RemotingCommand request) {
+        return nowMs.getAsLong() + Deadlines.budgetMs(settings.clientTimeoutMs(kind, request.getCode()));
     }
 
-    private static Optional<Attempt> attemptOf(RemotingCommand request) {
-        return Optional.ofNullable(CURRENT.get())
-                .filter(attempt -> attempt.decision.request().request().equals(request));
-    }
-
-    /** The request that the calling thread is processing. */
-    static @Nullable Call currentCall() {
-        Attempt attempt = CURRENT.get();
-        return attempt == null ? null : attempt.decision.request();
-    }
-
-    void onArrival(Call.Arrival arrival) {
-        Optional<LogTip> lostAfter = RepeatedSend.restore(arrival.request());
-        int code = arrival.request().getCode();
+    Call newCall(Call.Arrival arrival) {
         OptionalLong knownTimeoutMs = settings.producerTimeoutMs(arrival, this::hasDefaultTimeout);
-        Deadline deadline =
-                assignDeadline(arrival, knownTimeoutMs.orElse(settings.clientTimeoutMs(arrival.kind(), code)));
-        Call call = new Call(arrival, settings.typeOf(arrival.kind(), code), deadline, knownTimeoutMs.isPresent());
-        lostAfter.ifPresent(call.attempts()::onRepeated);
-        if (call.isAnsweredByDeadline()) {
-            CallsInFlight.of(arrival.channel()).add(arrival.request(), new Responses(call));
-            forwarding.journal().onCall(arrival.kind(), arrival.channel(), arrival.request());
-        }
-        report(() -> queue.onArrival(call));
+        long timeoutMs = knownTimeoutMs.orElse(
+                settings.clientTimeoutMs(arrival.kind(), arrival.request().getCode()));
+        Deadline deadline = arrival.isOwnSend()
+                ? deadlineOfSend(arrival, timeoutMs)
+                : Deadline.ofFirstAttempt(
+                        nowMs.getAsLong(),
+                        Math.min(Deadlines.budgetMs(timeoutMs), ForwardedRequests.remainingMs(arrival.request())));
+        return new Call(arrival, settings.isAsyncSend(arrival.kind()), deadline, knownTimeoutMs.isPresent());
     }
 
     private synchronized boolean hasDefaultTimeout(String producerGroup) {
         return defaultProducers.contains(producerGroup, nowMs.getAsLong());
     }
 
-    private synchronized void onGivenUp(Call send) {
-        long now = nowMs.getAsLong();
-        defaultProducers.onAbandoned(
-                SendField.GROUP.in(send.request()), now - send.deadline().arrivedMs(), now);
+    private synchronized Deadline deadlineOfSend(Call.Arrival send, long timeoutMs) {
+        return deadlines.ofSend(send::messageId, timeoutMs, send.client().hasTimeoutPerAttempt(), nowMs.getAsLong());
     }
 
-    private synchronized Deadline assignDeadline(Call.Arrival arrival, long timeoutMs) {
-        long arrivedMs = nowMs.getAsLong();
-        if (!arrival.isOwnSend()) {
-            long leftMs = Math.min(Deadlines.budgetMs(timeoutMs), ProxyForwarder.remainingMs(arrival.request()));
-            return Deadline.ofFirstAttempt(arrivedMs, leftMs);
-        }
-        return deadlines.ofSend(arrival::messageId, timeoutMs, arrival.hasTimeoutPerAttempt(), arrivedMs);
+    void onArrival(Call call) {
+        report(() -> queue.onArrival(call));
     }
 
-    /** Follows the responses to one request. */
-    private final class Responses implements CallsInFlight.Listener {
-        private final Call call;
-
-        Responses(Call call) {
-            this.call = call;
-        }
-
-        @Override
-        public void onResponse(RemotingCommand response) {
-            RequestAdmission.this.onResponse(call, response);
-        }
-
-        @Override
-        public boolean defers(RemotingCommand response) {
-            // Without asyncSendEnable, RocketMQ writes each response twice.
-            return WriteAnswers.isUnconfirmed(response)
-                    && (call.attempts().isConfirming() || maybeAwaitConfirmation(call, response));
-        }
-
-        @Override
-        public void onClose() {
-            if (call.hasKnownTimeout()) {
-                onGivenUp(call);
-            }
-            if (call.attempts().isServedHere()) {
-                call.countIn(sends, SendOutcome.ABANDONED, null);
-                report(() -> queue.onAbandoned(call));
-            }
-        }
+    /** A master has responded to the forwarded call. */
+    void onTaken(Call call) {
+        report(() -> queue.onTaken(call));
     }
 
-    /** The response keeps its ticket, so the permit is checked when it is finally written. */
-    private boolean maybeAwaitConfirmation(Call call, RemotingCommand response) {
-        SendAttempts attempts = call.attempts();
-        boolean waits =
-                (attempts.joinedEnd().isPresent() && !attempts.hasAwaitedConfirmation()) || outwaitsTheStore(call);
-        if (!waits || !attempts.beginConfirmation(nowMs.getAsLong())) {
-            return false;
-        }
-        broker.confirm(attempts.joinedEnd()).thenAccept(confirmed -> {
-            if (confirmed) {
-                response.setCode(ResponseCode.SUCCESS);
-            }
-            attempts.endConfirmation();
-            call.connection().writeAndFlush(response);
-        });
-        return true;
+    /** Nothing of the call was stored, here or at the next master. It gets its place back. */
+    void onNotTaken(Call call) {
+        report(() -> queue.onNotTaken(call));
     }
 
-    /** RocketMQ gives up after {@code slaveTimeout} or {@code syncFlushTimeout}, whatever time the producer has left. */
-    private boolean outwaitsTheStore(Call call) {
-        Availability now = forwarding.availability();
-        return call.hasKnownTimeout()
-                && call.attempts().isServedHere()
-                && !call.isAbandoned()
-                && (now == Availability.WRITABLE || now == Availability.BELOW_MINIMUM);
+    /** A call that gets no response by its deadline has left its processor. */
+    void onFinished(Call call) {
+        report(() -> queue.onFinished(call));
     }
 
-    private void onResponse(Call call, RemotingCommand response) {
-        call.markAnswered();
-        // Also RocketMQ's fast failure, which takes a request from its pool without running it.
-        boolean fromProcessor = !WriteAnswers.isTimeout(response);
-        boolean overloaded = response.getCode() == ResponseCode.SYSTEM_BUSY || WriteAnswers.isOverloaded(response);
-        if (response.getCode() != ResponseCode.SUCCESS && call.arrival().isOwnSend()) {
-            WriteAnswers.admitEarlierAttempts(
-                    response, call.attempts().lostAfter().isPresent());
-        }
-        if (call.arrival().kind() == RequestKind.SEND) {
-            SendOutcome outcome =
-                    WriteAnswers.isTimeout(response) ? SendOutcome.LATE : sends.outcomeOf(call.request(), response);
-            call.countIn(sends, outcome, response.getRemark());
-            // Both ends of a forwarded send do this, because either may be an older agent.
-            if (outcome != SendOutcome.ACKNOWLEDGED && settings.failsUnconfirmedSends()) {
-                WriteAnswers.failIfUnconfirmed(response);
-            }
-        }
-        boolean failedSend =
-                response.getCode() != ResponseCode.SUCCESS && call.arrival().isOwnSend();
-        if (failedSend && overloaded && call.attempts().lostAfter().isEmpty()) {
-            // A gRPC client backs off only after SYSTEM_BUSY. Java up to 5.2.0 and Go do not retry that code.
-            response.setCode(
-                    call.arrival().isFromGrpcClient() ? ResponseCode.SYSTEM_BUSY : ResponseCode.SERVICE_NOT_AVAILABLE);
-        }
+    /**
+     * @param fromProcessor whether the processor has dropped the request
+     * @param failedSend whether its client may send the message again
+     */
+    void onResponse(Call call, boolean fromProcessor, boolean failedSend) {
         Optional<String> retried = failedSend ? call.arrival().messageId() : Optional.empty();
         report(() -> {
             retried.ifPresent(message -> deadlines.onFailure(message, call.deadline(), nowMs.getAsLong()));
@@ -288,87 +191,37 @@ public final class RequestAdmission {
         });
     }
 
-    /** Takes back the write that the calling thread is processing, because the broker cannot commit it any more. */
-    public boolean takeBack(RemotingCommand request) {
-        Optional<Attempt> current = attemptOf(request);
-        current.ifPresent(attempt -> {
-            attempt.continuesLater = true;
-            attempt.decision.request().attempts().setServedHere(false);
-            report(() -> queue.onNotTaken(attempt.decision.request()));
-        });
-        return current.isPresent();
+    /** The client has closed its connection before the response. */
+    void onClose(Call call) {
+        if (call.hasKnownTimeout()) {
+            onGivenUp(call);
+        }
+        if (call.attempts().isServedHere()) {
+            call.countIn(sends, SendOutcome.ABANDONED, null);
+            report(() -> queue.onAbandoned(call));
+        }
     }
 
-    /** Applies the verdict once RocketMQ has authenticated the request. The processor needs an {@link AdmittingExecutor}. */
-    public NettyRequestProcessor before(NettyRequestProcessor local) {
-        return new NettyRequestProcessor() {
-            @Override
-            public @Nullable RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request)
-                    throws Exception {
-                return process(attemptOf(request).orElseThrow(), ctx, local);
-            }
-
-            @Override
-            public boolean rejectRequest() {
-                return false;
-            }
-        };
+    private synchronized void onGivenUp(Call send) {
+        long now = nowMs.getAsLong();
+        defaultProducers.onAbandoned(
+                SendField.GROUP.in(send.request()), now - send.deadline().arrivedMs(), now);
     }
 
-    private @Nullable RemotingCommand process(Attempt attempt, ChannelHandlerContext ctx, NettyRequestProcessor local)
-            throws Exception {
-        Call call = attempt.decision.request();
-        if (call.arrival().isProducersSend()) {
-            forwarding.onSend(ctx, call.request());
+    /** Ends a started call that has its response already, or whose client has gone. */
+    void drop(Call call) {
+        if (!call.isAnswered()) {
+            call.countIn(sends, SendOutcome.ABANDONED, null);
         }
-        if (call.type() == Type.OTHER) {
-            return local.processRequest(ctx, call.request());
-        } else if (call.isAnswered() || call.isAbandoned()) {
-            if (!call.isAnswered()) {
-                call.countIn(sends, SendOutcome.ABANDONED, null);
-            }
-            finish(call);
-            return null;
-        } else if (attempt.decision.verdict() == Verdict.REJECT_NO_MASTER) {
-            reject(call, WriteAnswers.refused(call.request()));
-            finish(call);
-            return null;
-        }
-        if (attempt.decision.verdict() == Verdict.FORWARD) {
-            attempt.continuesLater = true;
-            forwarding
-                    .forwardOnce(ctx, call, attempt.decision.target())
-                    .thenAccept(response -> onForwarded(call, response));
-            return null;
-        } else if (call.type() != Type.TRANSACTION_END && forwarding.availability() == Availability.BELOW_MINIMUM) {
-            takeBack(call.request());
-            return null;
-        } else if (local.rejectRequest()) {
-            reject(call, WriteAnswers.overloaded(call.request()));
-            finish(call);
-            return null;
-        }
-        if (call.arrival().isProducersSend()) {
-            call.attempts().setServedHere(true);
-        }
-        RemotingCommand response = local.processRequest(ctx, call.request());
-        attempt.awaitsStore = response == null && call.type() == Type.SEND;
-        return response;
+        finish(call);
     }
 
-    private void onForwarded(Call call, Optional<RemotingCommand> response) {
-        if (response.isEmpty()) {
-            report(() -> queue.onNotTaken(call));
-            return;
-        }
-        // A timeout, or a client that has gone, shows no master.
-        if (Relay.isFromMaster(response.get())) {
-            report(() -> queue.onTaken(call));
-        }
-        if (response.get().getCode() == ResponseCode.SERVICE_NOT_AVAILABLE) {
-            reject(call, response.get());
+    /** Ends a started call that no processor holds. */
+    void finishWith(Call call, RemotingCommand response) {
+        if (response.getCode() == ResponseCode.SERVICE_NOT_AVAILABLE) {
+            reject(call, response);
         } else {
-            call.respond(response.get());
+            call.respond(response);
         }
         finish(call);
     }
@@ -404,9 +257,9 @@ public final class RequestAdmission {
     }
 
     private synchronized List<Decision<Call>> step(Runnable event) {
-        Availability now = forwarding.availability();
-        queue.onTarget(now == Availability.FORWARDING ? forwarding.master().orElse("") : "");
-        queue.advance(nowMs.getAsLong(), now);
+        RoutingState now = state.get();
+        String target = now.routeOfSends() == Route.FORWARD ? master.get().orElse("") : "";
+        queue.advance(nowMs.getAsLong(), now, target);
         event.run();
         if (queue.isHolding() && pollMs != HOLDING_POLL_MS) {
             LockSupport.unpark(timer);
@@ -433,7 +286,7 @@ public final class RequestAdmission {
             case HOLD -> {}
             case DROP -> call.countIn(sends, SendOutcome.ABANDONED, null);
             case REJECT_NO_MASTER -> {
-                if (call.type() == Type.SEND && forwarding.availability() == Availability.FENCED) {
+                if (call.isAsyncSend() && state.get().routeOfSends() == Route.REJECT) {
                     // RocketMQ's pipeline must see the send, so that PinnedConnections ends a connection to the wrong
                     // broker.
                     startProcessing(decision);
@@ -441,8 +294,7 @@ public final class RequestAdmission {
                     reject(call, WriteAnswers.refused(call.request()));
                 }
             }
-            case REJECT_TOO_FEW_REPLICAS ->
-                reject(call, WriteAnswers.tooFewReplicas(call.request(), broker.commitRule()));
+            case REJECT_TOO_FEW_REPLICAS -> reject(call, WriteAnswers.tooFewReplicas(call.request(), rule.get()));
             case REJECT_OVERLOADED -> reject(call, WriteAnswers.overloaded(call.request()));
             case TIME_OUT -> {
                 if (call.isAnsweredByDeadline()) {
@@ -461,11 +313,9 @@ public final class RequestAdmission {
             return;
         }
         try {
-            // As RocketMQ's own kind of task, so that its limits and metrics of that queue apply.
-            call.arrival().threads().submit(new RequestTask(() -> run(decision), call.connection(), call.request()));
+            call.arrival().runner().submit(decision);
         } catch (RejectedExecutionException full) {
-            reject(call, WriteAnswers.overloaded(call.request()));
-            finish(call);
+            finishWith(call, WriteAnswers.overloaded(call.request()));
         }
     }
 
@@ -474,7 +324,7 @@ public final class RequestAdmission {
         Decision<Call> next = first;
         for (int count = 1; next != null; count++) {
             Decision<Call> current = next;
-            wakeUps.collect(() -> run(current));
+            wakeUps.collect(() -> current.request().arrival().runner().run(current));
             next = null;
             for (Decision<Call> decision : step(() -> queue.onThreadFree(current))) {
                 if (next == null && decision.takesThread()) {
@@ -489,27 +339,6 @@ public final class RequestAdmission {
                     || current.request().isAnswered()) {
                 wakeUps.release();
             }
-        }
-    }
-
-    private void run(Decision<Call> decision) {
-        Attempt attempt = new Attempt(decision);
-        CURRENT.set(attempt);
-        try {
-            decision.request().arrival().processing().run();
-        } finally {
-            // A removal would allocate a weak reference for each request.
-            CURRENT.set(null);
-        }
-        if (attempt.continuesLater) {
-            return;
-        }
-        Call call = decision.request();
-        if (!attempt.awaitsStore) {
-            onProcessed(call.request());
-        }
-        if (!call.isAnsweredByDeadline()) {
-            report(() -> queue.onFinished(call));
         }
     }
 }

@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 
-/** Tells the router about the broker's role and the condition of its data. For any thread; only the lookup may block. */
+/** Tells the dispatcher about the broker's role and the condition of its data. For any thread; only the lookup may block. */
 @NullMarked
 public interface RoutedBroker {
     String ownAddress();
@@ -36,6 +36,9 @@ public interface RoutedBroker {
 
     /** Whether consumers may have read past this commit log. RocketMQ would put them back to its end. */
     boolean hasStaleLog();
+
+    /** Whether the client with this id has registered a producer here. */
+    boolean hasProducer(String clientId);
 
     /** Makes RocketMQ process all pulls and pops that it holds. */
     void wakePolls();

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import org.apache.rocketmq.broker.BrokerController;
 import org.jspecify.annotations.NullMarked;
 
-/** Presents a RocketMQ broker to the request router. */
+/** Presents a RocketMQ broker to the dispatcher. */
 @NullMarked
 public record RoutedRocketMq(
         BrokerController broker,
@@ -71,6 +71,11 @@ public record RoutedRocketMq(
     @Override
     public boolean hasStaleLog() {
         return staleness.ofRole();
+    }
+
+    @Override
+    public boolean hasProducer(String clientId) {
+        return broker.getProducerManager().findChannel(clientId) != null;
     }
 
     @Override

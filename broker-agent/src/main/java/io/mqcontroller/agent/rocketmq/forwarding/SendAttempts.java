@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Tracks where one request to send may have reached a commit log. For any thread. */
 @NullMarked
-final class SendAttempts {
+public final class SendAttempts {
     private final RemotingCommand send;
     private volatile @Nullable LogTip lostAfter;
     private volatile boolean servedHere;

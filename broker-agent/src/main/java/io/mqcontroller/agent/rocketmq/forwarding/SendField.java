@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import io.mqcontroller.agent.rocketmq.compat.RequestFields;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.jspecify.annotations.NullMarked;
 
@@ -22,8 +23,8 @@ enum SendField {
 
     /** Empty if it is absent. */
     String in(RemotingCommand send) {
-        String value = RequestKind.field(send, shortName);
-        return value.isEmpty() ? RequestKind.field(send, longName) : value;
+        String value = RequestFields.get(send, shortName);
+        return value.isEmpty() ? RequestFields.get(send, longName) : value;
     }
 
     /** -1 unless it is a number. */

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import io.mqcontroller.agent.rocketmq.compat.RequestFields;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -50,6 +51,6 @@ final class UnansweredQueries {
 
     private static int slotOf(RemotingCommand request) {
         return Math.floorMod(
-                (RequestKind.field(request, "topic") + "/" + RequestKind.field(request, "queueId")).hashCode(), SLOTS);
+                (RequestFields.get(request, "topic") + "/" + RequestFields.get(request, "queueId")).hashCode(), SLOTS);
     }
 }

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.mqcontroller.agent.companion.ProxyHeader;
+import io.mqcontroller.agent.core.admission.RequestKind;
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
 import io.mqcontroller.agent.rocketmq.forwarding.Forwarder.NotSentException;
 import io.netty.bootstrap.Bootstrap;
@@ -37,7 +38,7 @@ final class UpstreamConnection extends ChannelInboundHandlerAdapter {
     /** As long as a broker waits for a client's response. */
     private static final long CLIENT_TIMEOUT_MS = 10_000;
 
-    private static final List<Integer> POLLS = RequestKind.codesOf(RequestKind::isPoll);
+    private static final List<Integer> POLLS = RequestCodes.where(RequestKind::isPoll);
 
     private final InetSocketAddress broker;
     private final Channel client;

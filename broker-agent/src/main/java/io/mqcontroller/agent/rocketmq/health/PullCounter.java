@@ -1,7 +1,6 @@
 package io.mqcontroller.agent.rocketmq.health;
 
 import io.mqcontroller.agent.core.health.SendTally;
-import io.mqcontroller.agent.rocketmq.compat.ArrivalExecutor;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
@@ -12,7 +11,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 import org.apache.rocketmq.broker.pagecache.ManyMessageTransfer;
@@ -46,9 +44,9 @@ public final class PullCounter {
     private final LongAdder invalid = new LongAdder();
     private volatile String lastFailure = "";
 
-    /** Stands in for the threads of a processor of pulls or pops. */
-    public ExecutorService around(ExecutorService threads) {
-        return new ArrivalExecutor((channel, request) -> responsesOf(channel).await(request.getOpaque()), threads);
+    /** To be called before a pull or a pop waits for one of RocketMQ's threads. */
+    public void await(Channel channel, RemotingCommand request) {
+        responsesOf(channel).await(request.getOpaque());
     }
 
     /** A served request counts as acknowledged. */

@@ -1,9 +1,10 @@
 package io.mqcontroller.agent.rocketmq.order;
 
+import io.mqcontroller.agent.core.admission.RequestKind;
 import io.mqcontroller.agent.rocketmq.compat.FifoBatches;
 import io.mqcontroller.agent.rocketmq.compat.LiteSubscriptions;
 import io.mqcontroller.agent.rocketmq.compat.LockInternals;
-import io.mqcontroller.agent.rocketmq.forwarding.RequestKind;
+import io.mqcontroller.agent.rocketmq.compat.RequestFields;
 import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import io.mqcontroller.agent.rocketmq.tables.ReplicatedTable;
 import io.mqcontroller.agent.runtime.Clock;
@@ -110,35 +111,28 @@ public final class ConsumerClaims implements ReplicatedState {
         tables.keySet().forEach(StandbyTable::followClock);
     }
 
-    /** Wraps RocketMQ's processor for pulls, pops, acknowledgements or claims. */
-    public NettyRequestProcessor confirming(RequestKind kind, NettyRequestProcessor local) {
-        return new NettyRequestProcessor() {
-            @Override
-            public @Nullable RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request)
-                    throws Exception {
-                if (kind == RequestKind.PULL) {
-                    subscriptions.complete(request);
-                }
-                Optional<Function<byte[], CompletableFuture<Void>>> confirmation = confirmationOf(kind, request);
-                if (confirmation.isEmpty()) {
-                    return local.processRequest(ctx, request);
-                }
-                new DelayedResponse(
-                                ctx,
-                                request,
-                                confirmation.get(),
-                                () -> RemotingCommand.createResponseCommand(
-                                        ResponseCode.SERVICE_NOT_AVAILABLE,
-                                        "the in-sync replicas have not confirmed this request; try again"))
-                        .process(local);
-                return null;
-            }
+    /** Gives a pull the subscription that its consumer has registered at the previous master. */
+    public void completePull(RemotingCommand pull) {
+        subscriptions.complete(pull);
+    }
 
-            @Override
-            public boolean rejectRequest() {
-                return local.rejectRequest();
-            }
-        };
+    /** Serves a pop, an acknowledgement or a claim. Returns null if the response waits for the slaves, or RocketMQ writes it itself. */
+    public @Nullable RemotingCommand serve(
+            RequestKind kind, ChannelHandlerContext ctx, RemotingCommand request, NettyRequestProcessor stock)
+            throws Exception {
+        Optional<Function<byte[], CompletableFuture<Void>>> confirmation = confirmationOf(kind, request);
+        if (confirmation.isEmpty()) {
+            return stock.processRequest(ctx, request);
+        }
+        new DelayedResponse(
+                        ctx,
+                        request,
+                        confirmation.get(),
+                        () -> RemotingCommand.createResponseCommand(
+                                ResponseCode.SERVICE_NOT_AVAILABLE,
+                                "the in-sync replicas have not confirmed this request; try again"))
+                .process(stock);
+        return null;
     }
 
     /** What a response must wait for, by its body. */
@@ -185,19 +179,17 @@ public final class ConsumerClaims implements ReplicatedState {
     }
 
     private Optional<Change> changeBy(RequestKind kind, RemotingCommand request) {
-        String topic = RequestKind.field(request, "topic");
-        String group = RequestKind.field(request, "consumerGroup");
+        String topic = RequestFields.get(request, "topic");
+        String group = RequestFields.get(request, "consumerGroup");
         return switch (kind) {
-            case POP ->
-                kind.refinedBy(request) == RequestKind.ORDERED_POP
-                        ? Optional.of(new Change(fifo, body -> fifo.touchOpen(topic, group)))
-                        : Optional.empty();
             case ORDERED_POP ->
-                liteFifo.map(table -> new Change(
-                        table,
-                        body -> liteQueuesIn(body)
-                                .map(queue -> table.touch(queue, group, 0))
-                                .toList()));
+                request.getCode() == RequestCode.POP_MESSAGE
+                        ? Optional.of(new Change(fifo, body -> fifo.touchOpen(topic, group)))
+                        : liteFifo.map(table -> new Change(
+                                table,
+                                body -> liteQueuesIn(body)
+                                        .map(queue -> table.touch(queue, group, 0))
+                                        .toList()));
             case ACK ->
                 request.getCode() == RequestCode.BATCH_ACK_MESSAGE ? ofBatchAck(request) : ofAck(request, topic, group);
             case CLAIM ->
@@ -207,17 +199,17 @@ public final class ConsumerClaims implements ReplicatedState {
     }
 
     private Optional<Change> ofAck(RemotingCommand request, String topic, String group) {
-        String liteTopic = RequestKind.field(request, "liteTopic");
+        String liteTopic = RequestFields.get(request, "liteTopic");
         if (!liteTopic.isBlank()) {
             return liteFifo.map(table -> new Change(
                     table, body -> List.of(table.touch(LiteSubscriptions.queueOf(topic, liteTopic), group, 0))));
         }
-        String[] receipt = ExtraInfoUtil.split(RequestKind.field(request, "extraInfo"));
+        String[] receipt = ExtraInfoUtil.split(RequestFields.get(request, "extraInfo"));
         return receipt.length > 3 && receipt[3].equals(ORDERED_RECEIPT)
                 ? Optional.of(new Change(
                         fifo,
                         body -> List.of(
-                                fifo.touch(topic, group, Integer.parseInt(RequestKind.field(request, "queueId"))))))
+                                fifo.touch(topic, group, Integer.parseInt(RequestFields.get(request, "queueId"))))))
                 : Optional.empty();
     }
 

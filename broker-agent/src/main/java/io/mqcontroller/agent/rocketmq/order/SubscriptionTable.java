@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.rocketmq.order;
 
-import io.mqcontroller.agent.rocketmq.forwarding.RequestKind;
+import io.mqcontroller.agent.rocketmq.compat.RequestFields;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Map;
@@ -50,8 +50,8 @@ final class SubscriptionTable extends StandbyTable {
         if (inherited.isEmpty()) {
             return;
         }
-        String group = RequestKind.field(pull, "consumerGroup");
-        String topic = RequestKind.field(pull, "topic");
+        String group = RequestFields.get(pull, "consumerGroup");
+        String topic = RequestFields.get(pull, "topic");
         String value = inherited.get(group + SEPARATOR + topic);
         // RocketMQ checks a ban only for pulls without a subscription.
         if (value == null
@@ -60,9 +60,9 @@ final class SubscriptionTable extends StandbyTable {
             return;
         }
         String[] parts = value.split(SEPARATOR, 3);
-        int flags = Integer.parseInt(RequestKind.field(pull, "sysFlag"));
+        int flags = Integer.parseInt(RequestFields.get(pull, "sysFlag"));
         if (!PullSysFlag.hasSubscriptionFlag(flags)
-                && Long.parseLong(RequestKind.field(pull, "subVersion")) <= Long.parseLong(parts[0])) {
+                && Long.parseLong(RequestFields.get(pull, "subVersion")) <= Long.parseLong(parts[0])) {
             pull.addExtField("sysFlag", Integer.toString(PullSysFlag.buildSysFlagWithSubscription(flags)));
             pull.addExtField("expressionType", parts[1]);
             pull.addExtField("subscription", parts[2]);

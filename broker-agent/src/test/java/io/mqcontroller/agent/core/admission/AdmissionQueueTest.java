@@ -1,17 +1,15 @@
 package io.mqcontroller.agent.core.admission;
 
-import static io.mqcontroller.agent.core.admission.Availability.BELOW_MINIMUM;
-import static io.mqcontroller.agent.core.admission.Availability.FENCED;
-import static io.mqcontroller.agent.core.admission.Availability.FORWARDING;
-import static io.mqcontroller.agent.core.admission.Availability.SEEKING_MASTER;
-import static io.mqcontroller.agent.core.admission.Availability.WRITABLE;
+import static io.mqcontroller.agent.core.admission.RoutingState.BELOW_MINIMUM;
+import static io.mqcontroller.agent.core.admission.RoutingState.FENCED;
+import static io.mqcontroller.agent.core.admission.RoutingState.FORMER_MASTER;
+import static io.mqcontroller.agent.core.admission.RoutingState.MASTER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.WriteAdmission;
 import io.mqcontroller.agent.core.admission.AdmissionQueue.Decision;
 import io.mqcontroller.agent.core.admission.ClientRequest.Origin;
-import io.mqcontroller.agent.core.admission.ClientRequest.Type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -31,10 +29,16 @@ class AdmissionQueueTest {
     private final AdmissionQueue<Request> queue =
             new AdmissionQueue<>(new AdmissionQueue.Limits(2, MAX_REQUESTS, MAX_BYTES, () -> BUDGET_MS));
     private long nowMs;
+    private String successor = "B";
 
     /** @param name begins with the letter of its connection; that of a producer with a known timeout is k */
-    private record Request(String name, Type type, Origin origin, long bytes, long deadlineMs)
+    private record Request(String name, RequestKind kind, Origin origin, long bytes, long deadlineMs)
             implements ClientRequest {
+        @Override
+        public boolean isAsyncSend() {
+            return kind == RequestKind.SEND;
+        }
+
         @Override
         public Object connection() {
             return name.charAt(0);
@@ -58,14 +62,14 @@ class AdmissionQueueTest {
         pass(10, BELOW_MINIMUM);
         send("a2");
         assertEquals("", run());
-        pass(10, WRITABLE);
+        pass(10, MASTER);
         send("a3");
         assertEquals("SERVE a1, SERVE a2, SERVE a3", run());
     }
 
     @Test
     void connectionsTakeTurnsOnTheThreads() {
-        pass(0, WRITABLE);
+        pass(0, MASTER);
         Stream.of("a1", "a2", "a3", "b1", "b2", "c1").forEach(this::send);
         assertEquals("SERVE a1, SERVE b1, SERVE c1, SERVE a2, SERVE b2, SERVE a3", run());
     }
@@ -73,7 +77,7 @@ class AdmissionQueueTest {
     @Test
     void theHoldCountsFromTheLossOfTheLastSlave() {
         queue.onSyncStateSet(true);
-        pass(60_000, WRITABLE);
+        pass(60_000, MASTER);
         queue.onSyncStateSet(false);
         pass(WriteAdmission.HOLD_MS - 10, BELOW_MINIMUM);
         queue.onSyncStateSet(false);
@@ -86,7 +90,7 @@ class AdmissionQueueTest {
 
     @Test
     void sendsWaitForAnExpiredLeaseOnlyAtTheStartOfTheOutage() {
-        pass(0, WRITABLE);
+        pass(0, MASTER);
         pass(1, FENCED);
         send("a1");
         assertEquals("", run());
@@ -99,7 +103,7 @@ class AdmissionQueueTest {
     void aDemotionForwardsTheHeldSends() {
         queue.onPromotion();
         send("a1");
-        pass(1, FORWARDING);
+        pass(1, FORMER_MASTER);
         assertEquals("", run());
         queue.onDemotion();
         assertEquals("FORWARD a1", run());
@@ -107,11 +111,11 @@ class AdmissionQueueTest {
 
     @Test
     void aSendThatLostItsPermitIsForwardedBeforeLaterOnes() {
-        pass(0, WRITABLE);
+        pass(0, MASTER);
         Request first = send("a1");
         Decision<Request> appending = queue.takeDecisions().get(0);
         send("a2");
-        pass(1, FORWARDING);
+        pass(1, FORMER_MASTER);
         queue.onNotTaken(first);
         queue.onThreadFree(appending);
         assertEquals("FORWARD a1, FORWARD a2", run());
@@ -119,41 +123,42 @@ class AdmissionQueueTest {
 
     @Test
     void appendsThatAreStuckBlockNoForwardingAndAreAnsweredInTime() {
-        pass(0, WRITABLE);
+        pass(0, MASTER);
         Stream.of("a1", "b1", "a2", "a3").forEach(this::send);
         assertEquals(2, queue.takeDecisions().size());
-        pass(AdmissionQueue.STUCK_MS, FORWARDING);
+        pass(AdmissionQueue.STUCK_MS, FORMER_MASTER);
         assertEquals("FORWARD a2, FORWARD a3", run());
-        pass(BUDGET_MS - AdmissionQueue.STUCK_MS, FORWARDING);
+        pass(BUDGET_MS - AdmissionQueue.STUCK_MS, FORMER_MASTER);
         assertEquals("TIME_OUT a1, TIME_OUT b1", run());
         assertTrue(queue.isEmpty());
     }
 
     @Test
     void aForwardedSendWaitsForThisBrokersElection() {
-        arrive("a1", Type.SEND, Origin.FORMER_MASTER, 1);
-        arrive("b1", Type.SEND, Origin.COMPANION, 1);
+        arrive("a1", RequestKind.SEND, Origin.FORMER_MASTER, 1);
+        arrive("b1", RequestKind.SEND, Origin.COMPANION, 1);
         send("c1");
         assertEquals("REJECT_NO_MASTER c1", run());
         pass(AdmissionQueue.ELECTION_NOTICE_MS - 1, FENCED);
         queue.onPromotion();
-        pass(1_000, WRITABLE);
+        pass(1_000, MASTER);
         assertEquals("SERVE a1, SERVE b1", run());
     }
 
     @Test
     void theQueueIsBoundedInRequests() {
-        pass(0, SEEKING_MASTER);
+        passWithoutMaster(0);
         Stream.of("a1", "a2", "a3", "a4", "a5", "a6").forEach(this::send);
-        arrive("b1", Type.OTHER, Origin.CLIENT, 1);
+        arrive("b1", RequestKind.CLAIM, Origin.CLIENT, 1);
         assertEquals("REJECT_OVERLOADED a6, SERVE b1", run());
     }
 
     @ParameterizedTest
-    @CsvSource({"WRITABLE,SERVE a1", "FORWARDING,FORWARD a1", "SEEKING_MASTER,''"})
-    void aSendCountsInEveryStage(Availability availability, String started) {
-        pass(0, availability);
-        arrive("a1", Type.SEND, Origin.CLIENT, MAX_BYTES);
+    @CsvSource({"MASTER,'',SERVE a1", "FORMER_MASTER,B,FORWARD a1", "FORMER_MASTER,'',''"})
+    void aSendCountsInEveryStage(RoutingState state, String target, String started) {
+        successor = target;
+        pass(0, state);
+        arrive("a1", RequestKind.SEND, Origin.CLIENT, MAX_BYTES);
         assertEquals(started, start());
         send("b1");
         assertEquals("REJECT_OVERLOADED b1", start());
@@ -161,9 +166,9 @@ class AdmissionQueueTest {
 
     @Test
     void aSendLargerThanTheLimitPassesBesideSmallRequests() {
-        pass(0, WRITABLE);
-        arrive("a1", Type.OTHER, Origin.CLIENT, 1);
-        arrive("b1", Type.SEND, Origin.CLIENT, 2 * MAX_BYTES);
+        pass(0, MASTER);
+        arrive("a1", RequestKind.CLAIM, Origin.CLIENT, 1);
+        arrive("b1", RequestKind.SEND, Origin.CLIENT, 2 * MAX_BYTES);
         assertEquals("SERVE a1, SERVE b1", run());
         send("b2");
         assertEquals("SERVE b2", run());
@@ -171,21 +176,21 @@ class AdmissionQueueTest {
 
     @Test
     void unconfirmedSendsLeaveRoomForTransactionEndsAndConsumers() {
-        pass(0, WRITABLE);
-        arrive("a1", Type.SEND, Origin.CLIENT, MAX_BYTES);
-        arrive("b1", Type.TRANSACTION_END, Origin.CLIENT, 1);
-        arrive("c1", Type.SELF_ROUTED_WRITE, Origin.CLIENT, 1);
+        pass(0, MASTER);
+        arrive("a1", RequestKind.SEND, Origin.CLIENT, MAX_BYTES);
+        arrive("b1", RequestKind.TRANSACTION_END, Origin.CLIENT, 1);
+        arrive("c1", RequestKind.POP, Origin.CLIENT, 1);
         assertEquals("SERVE a1, SERVE b1, SERVE c1", start());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"timed out", "abandoned", "one-way"})
     void aSendCountsUntilTheStoreHasDroppedIt(String end) {
-        pass(0, WRITABLE);
-        Request stored = arrive("a1", Type.SEND, Origin.CLIENT, MAX_BYTES);
+        pass(0, MASTER);
+        Request stored = arrive("a1", RequestKind.SEND, Origin.CLIENT, MAX_BYTES);
         start();
         switch (end) {
-            case "timed out" -> pass(BUDGET_MS, WRITABLE);
+            case "timed out" -> pass(BUDGET_MS, MASTER);
             case "abandoned" -> queue.onAbandoned(stored);
             default -> queue.onFinished(stored);
         }
@@ -200,8 +205,8 @@ class AdmissionQueueTest {
 
     @Test
     void aSendCountsUntilItsResponseAfterTheStoreHasGivenUp() {
-        pass(0, WRITABLE);
-        Request stored = arrive("k1", Type.SEND, Origin.CLIENT, MAX_BYTES);
+        pass(0, MASTER);
+        Request stored = arrive("k1", RequestKind.SEND, Origin.CLIENT, MAX_BYTES);
         start();
         queue.onProcessed(stored);
         send("b1");
@@ -212,24 +217,24 @@ class AdmissionQueueTest {
 
     @Test
     void aSendThatItsProcessorNeverReportsDoesNotCountForever() {
-        pass(0, WRITABLE);
-        arrive("a1", Type.SEND, Origin.CLIENT, MAX_BYTES);
+        pass(0, MASTER);
+        arrive("a1", RequestKind.SEND, Origin.CLIENT, MAX_BYTES);
         start();
-        pass(BUDGET_MS, WRITABLE);
-        pass(AdmissionQueue.PROCESSOR_GRACE_MS, WRITABLE);
+        pass(BUDGET_MS, MASTER);
+        pass(AdmissionQueue.PROCESSOR_GRACE_MS, MASTER);
         send("b1");
         assertEquals("TIME_OUT a1, SERVE b1", run());
-        pass(1, WRITABLE);
+        pass(1, MASTER);
         run();
-        arrive("a8", Type.SEND, Origin.CLIENT, MAX_BYTES);
+        arrive("a8", RequestKind.SEND, Origin.CLIENT, MAX_BYTES);
         assertEquals("SERVE a8", run());
     }
 
     @Test
     void theEndOfATransactionNeedsOnlyThePermit() {
         queue.onPromotion();
-        arrive("a1", Type.SELF_ROUTED_WRITE, Origin.CLIENT, 1);
-        arrive("a2", Type.TRANSACTION_END, Origin.CLIENT, 1);
+        arrive("a1", RequestKind.POP, Origin.CLIENT, 1);
+        arrive("a2", RequestKind.TRANSACTION_END, Origin.CLIENT, 1);
         assertEquals("", run());
         pass(1, BELOW_MINIMUM);
         assertEquals("SERVE a2", run());
@@ -243,7 +248,7 @@ class AdmissionQueueTest {
         assertEquals("FORWARD a1", start());
 
         queue.onNotTaken(first);
-        pass(AdmissionQueue.SWEEP_MS, FORWARDING);
+        pass(AdmissionQueue.SWEEP_MS, FORMER_MASTER);
         assertEquals("FORWARD a1", start());
         take(first);
         assertEquals("FORWARD a2, FORWARD a3", start());
@@ -257,19 +262,19 @@ class AdmissionQueueTest {
         start();
         take(other);
         send("a4");
-        pass(AdmissionQueue.SWEEP_MS, FORWARDING);
+        pass(AdmissionQueue.SWEEP_MS, FORMER_MASTER);
         assertEquals("", start());
 
         queue.onNotTaken(open.get(1));
-        pass(2 * AdmissionQueue.SWEEP_MS, FORWARDING);
+        pass(2 * AdmissionQueue.SWEEP_MS, FORMER_MASTER);
         assertEquals("FORWARD a2, FORWARD a3, FORWARD a4", run());
     }
 
     @ParameterizedTest
-    @CsvSource({"WRITABLE, '', SERVE", "FORWARDING, C, FORWARD"})
-    void noSendOvertakesThoseAtThePreviousMaster(Availability next, String target, Verdict verdict) {
+    @CsvSource({"MASTER, '', SERVE", "FORMER_MASTER, C, FORWARD"})
+    void noSendOvertakesThoseAtThePreviousMaster(RoutingState next, String target, Verdict verdict) {
         List<Request> open = pipelineTo("B");
-        queue.onTarget(target);
+        successor = target;
         pass(1, next);
         send("a4");
         assertEquals("", start());
@@ -282,23 +287,23 @@ class AdmissionQueueTest {
     @Test
     void aPreviousMasterThatHangsDelaysLaterSendsOnlyBriefly() {
         pipelineTo("B");
-        pass(AdmissionQueue.ORDER_WAIT_MS - AdmissionQueue.SWEEP_MS, WRITABLE);
+        pass(AdmissionQueue.ORDER_WAIT_MS - AdmissionQueue.SWEEP_MS, MASTER);
         send("a4");
         assertEquals("", start());
-        pass(AdmissionQueue.SWEEP_MS, WRITABLE);
+        pass(AdmissionQueue.SWEEP_MS, MASTER);
         assertEquals("SERVE a4", start());
     }
 
     @Test
     void aMasterThatHasJustFoundItsSuccessorReturnsForwardedSends() {
-        pass(0, SEEKING_MASTER);
-        arrive("a1", Type.SEND, Origin.FORMER_MASTER, 1);
+        passWithoutMaster(0);
+        arrive("a1", RequestKind.SEND, Origin.FORMER_MASTER, 1);
         assertEquals("", run());
-        pass(1, FORWARDING);
+        pass(1, FORMER_MASTER);
         assertEquals("REJECT_NO_MASTER a1", run());
 
-        pass(AdmissionQueue.ELECTION_NOTICE_MS, FORWARDING);
-        arrive("a2", Type.SEND, Origin.FORMER_MASTER, 1);
+        pass(AdmissionQueue.ELECTION_NOTICE_MS, FORMER_MASTER);
+        arrive("a2", RequestKind.SEND, Origin.FORMER_MASTER, 1);
         assertEquals("", run(), "it may have been elected again");
     }
 
@@ -307,22 +312,22 @@ class AdmissionQueueTest {
     void aMasterIsOverloadedOnceASendHasNeededMostOfItsOwnTime(long budgetMs, long tookMs, boolean admits) {
         AdmissionQueue<Request> roomy =
                 new AdmissionQueue<>(new AdmissionQueue.Limits(2, 1_000, 1_000, () -> BUDGET_MS));
-        roomy.advance(0, WRITABLE);
-        Request slow = new Request("k0", Type.SEND, Origin.CLIENT, 1, budgetMs);
+        roomy.advance(0, MASTER, "");
+        Request slow = new Request("k0", RequestKind.SEND, Origin.CLIENT, 1, budgetMs);
         roomy.onArrival(slow);
-        roomy.advance(tookMs, WRITABLE);
+        roomy.advance(tookMs, MASTER, "");
         roomy.onFinished(slow);
 
         for (int i = 1; i <= 2 * SendCapacity.MIN_UNFINISHED; i++) {
-            roomy.onArrival(new Request("k" + i, Type.SEND, Origin.CLIENT, 1, tookMs + budgetMs));
+            roomy.onArrival(new Request("k" + i, RequestKind.SEND, Origin.CLIENT, 1, tookMs + budgetMs));
         }
         assertEquals(
                 admits, roomy.takeDecisions().stream().noneMatch(one -> one.verdict() == Verdict.REJECT_OVERLOADED));
     }
 
     private void forwardTo(String master) {
-        queue.onTarget(master);
-        pass(0, FORWARDING);
+        successor = master;
+        pass(0, FORMER_MASTER);
     }
 
     /** Leaves a2 and a3 in flight. */
@@ -341,17 +346,22 @@ class AdmissionQueueTest {
         queue.onFinished(forwarded);
     }
 
-    private void pass(long ms, Availability availability) {
+    private void pass(long ms, RoutingState state) {
         nowMs += ms;
-        queue.advance(nowMs, availability);
+        queue.advance(nowMs, state, state == FORMER_MASTER ? successor : "");
+    }
+
+    private void passWithoutMaster(long ms) {
+        nowMs += ms;
+        queue.advance(nowMs, FORMER_MASTER, "");
     }
 
     private Request send(String name) {
-        return arrive(name, Type.SEND, Origin.CLIENT, 1);
+        return arrive(name, RequestKind.SEND, Origin.CLIENT, 1);
     }
 
-    private Request arrive(String name, Type type, Origin origin, long bytes) {
-        Request request = new Request(name, type, origin, bytes, nowMs + BUDGET_MS);
+    private Request arrive(String name, RequestKind kind, Origin origin, long bytes) {
+        Request request = new Request(name, kind, origin, bytes, nowMs + BUDGET_MS);
         queue.onArrival(request);
         return request;
     }

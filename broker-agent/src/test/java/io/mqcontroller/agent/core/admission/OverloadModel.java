@@ -14,7 +14,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
-import org.objectweb.asm.Type;
 
 /**
  * Simulates a former master, its successor with one CPU, and RocketMQ's Java client at a constant rate. The client makes three attempts
@@ -57,8 +56,13 @@ final class OverloadModel {
     private record Send(Attempt attempt, Origin origin, long deadlineMs, Consumer<Boolean> respond)
             implements ClientRequest {
         @Override
-        public Type type() {
-            return Type.SEND;
+        public RequestKind kind() {
+            return RequestKind.SEND;
+        }
+
+        @Override
+        public boolean isAsyncSend() {
+            return true;
         }
 
         @Override
@@ -102,8 +106,8 @@ final class OverloadModel {
     OverloadModel run(long sendsUntilMs) {
         at(plan.pauseMs() / 2, successor::onPromotion);
         for (; nowMs <= sendsUntilMs + TIMEOUT_MS; nowMs++) {
-            former.advance(nowMs, nowMs < plan.pauseMs() / 2 ? Availability.SEEKING_MASTER : Availability.FORWARDING);
-            successor.advance(nowMs, nowMs < plan.pauseMs() ? Availability.BELOW_MINIMUM : Availability.WRITABLE);
+            former.advance(nowMs, RoutingState.FORMER_MASTER, nowMs < plan.pauseMs() / 2 ? "" : "successor");
+            successor.advance(nowMs, nowMs < plan.pauseMs() ? RoutingState.BELOW_MINIMUM : RoutingState.MASTER, "");
             carryOutDecisions();
             if (nowMs == plan.resetAtMs()) {
                 reconnect(current);

@@ -21,7 +21,6 @@ import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
 import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.sysflag.PullSysFlag;
-import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.LanguageCode;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -44,19 +43,6 @@ class ConsumerRewindTest extends StoreScenario {
     private StoreReplica master;
     private BrokerController broker;
     private ConsumerRewind rewind;
-
-    /** Responds with the request as it has arrived. */
-    private static final class Echo implements NettyRequestProcessor {
-        @Override
-        public RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request) {
-            return request;
-        }
-
-        @Override
-        public boolean rejectRequest() {
-            return false;
-        }
-    }
 
     @BeforeEach
     void open() throws Exception {
@@ -242,6 +228,7 @@ class ConsumerRewindTest extends StoreScenario {
                 .getOrDefault("commitOffset", ""));
     }
 
+    /** Returns the redirection, or else the request as RocketMQ would get it. */
     private RemotingCommand serve(int code, Map<String, Number> fields) throws Exception {
         RemotingCommand request = RemotingCommand.createRequestCommand(code, null);
         Map.of("topic", "t", "queueId", "0", "consumerGroup", "g").forEach(request::addExtField);
@@ -249,7 +236,9 @@ class ConsumerRewindTest extends StoreScenario {
         if (code == RequestCode.UPDATE_CONSUMER_OFFSET) {
             request.markOnewayRPC();
         }
-        return new RewindingProcessor(new Echo(), rewind, broker).processRequest(client, request);
+        return new RewindCheck(rewind, broker)
+                .redirectOf(client.channel(), request)
+                .orElse(request);
     }
 
     private static void assertServed(RemotingCommand result) {

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.fencing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.mqcontroller.agent.core.admission.RequestKind;
 import io.mqcontroller.agent.rocketmq.positions.BrokerScenario;
 import io.mqcontroller.agent.rocketmq.replication.StoreHealth;
 import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.message.MessageExtBrokerInner;
-import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.store.PutMessageStatus;
 import org.apache.rocketmq.store.hook.PutMessageHook;
 import org.apache.rocketmq.store.timer.TimerCheckpoint;
@@ -78,18 +78,13 @@ class AcceptanceLimitsTest extends BrokerScenario {
 
     private void assertOnlyCopiesPass(String body, PutMessageStatus ofSends) {
         assertEquals(PutMessageStatus.PUT_OK, put(body));
-        assertEquals(PutMessageStatus.PUT_OK, putFor(RequestCode.END_TRANSACTION, body));
-        assertEquals(PutMessageStatus.PUT_OK, putFor(RequestCode.CONSUMER_SEND_MSG_BACK, body));
-        assertEquals(ofSends, putFor(RequestCode.SEND_MESSAGE_V2, body));
+        assertEquals(PutMessageStatus.PUT_OK, putFor(RequestKind.TRANSACTION_END, body));
+        assertEquals(PutMessageStatus.PUT_OK, putFor(RequestKind.SEND_BACK, body));
+        assertEquals(ofSends, putFor(RequestKind.SEND, body));
     }
 
-    private PutMessageStatus putFor(int requestCode, String body) {
-        writes.begin(requestCode);
-        try {
-            return put(body);
-        } finally {
-            writes.end();
-        }
+    private PutMessageStatus putFor(RequestKind kind, String body) {
+        return writes.run(kind.storesCopy(), _ -> put(body));
     }
 
     private PutMessageStatus put(String body) {

@@ -51,7 +51,6 @@ class AnswerGateTest {
     private final WritePermit permit = new WritePermit();
     private final WritesInProgress writes = new WritesInProgress(permit);
     private final AnswerGate gate = new AnswerGate(writes);
-    private final WriteHolder nothingKept = (ctx, request) -> false;
     private final EventLoopGroup sockets = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final DefaultEventExecutorGroup codecs = new DefaultEventExecutorGroup(1);
     private final Broker broker = new Broker();
@@ -199,7 +198,6 @@ class AnswerGateTest {
 
     /** A broker that stores whatever comes; while it is frozen, nothing goes into a socket. */
     private final class Broker extends ChannelInitializer<Channel> implements NettyRequestProcessor {
-        private final PermittedProcessor permitted = new PermittedProcessor(this, writes, gate, nothingKept);
         private final AtomicInteger processed = new AtomicInteger();
         private final CompletableFuture<RemotingCommand> decided = new CompletableFuture<>();
         private final CompletableFuture<Channel> accepted = new CompletableFuture<>();
@@ -239,7 +237,8 @@ class AnswerGateTest {
 
         private void answer(ChannelHandlerContext ctx, RemotingCommand request) throws Exception {
             boolean held = frozen.getCount() > 0;
-            RemotingCommand answer = permitted.processRequest(ctx, request);
+            RemotingCommand answer =
+                    writes.run(false, ticket -> gate.guard(ctx, ticket, request, processRequest(ctx, request)));
             answer.setSerializeTypeCurrentRPC(SerializeType.ROCKETMQ);
             answer.setOpaque(request.getOpaque());
             answer.markResponseType();

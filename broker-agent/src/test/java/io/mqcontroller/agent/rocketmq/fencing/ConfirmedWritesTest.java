@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Wraps a processor that ignores what the store says, as RocketMQ's does for a reply. */
+/** Calls a processor that ignores what the store says, as RocketMQ's does for a reply. */
 @NullMarked
 class ConfirmedWritesTest implements NettyRequestProcessor {
     private final ConfirmedWrites hook = new ConfirmedWrites(this::put);
@@ -50,12 +50,12 @@ class ConfirmedWritesTest implements NettyRequestProcessor {
     }
 
     private RemotingCommand reply() throws Exception {
-        return ConfirmedWrites.around(this)
-                .processRequest(
-                        new EmbeddedChannel(new ChannelInboundHandlerAdapter())
-                                .pipeline()
-                                .firstContext(),
-                        RemotingCommand.createRequestCommand(RequestCode.SEND_REPLY_MESSAGE, null));
+        return Objects.requireNonNull(ConfirmedWrites.serve(
+                new EmbeddedChannel(new ChannelInboundHandlerAdapter())
+                        .pipeline()
+                        .firstContext(),
+                RemotingCommand.createRequestCommand(RequestCode.SEND_REPLY_MESSAGE, null),
+                this));
     }
 
     private PutMessageResult put(MessageExtBrokerInner message) {

@@ -204,12 +204,7 @@ class OwnWritesTest extends StoreScenario {
         MessageExtBrokerInner due = StoreReplica.message("due", Map.of("REAL_TOPIC", "t", "REAL_QID", "0"));
         due.setTopic(TopicValidator.RMQ_SYS_SCHEDULE_TOPIC);
         broker.getScheduleMessageService().start();
-        writes.begin();
-        try {
-            assertTrue(store.putMessage(due).isOk());
-        } finally {
-            writes.end();
-        }
+        assertTrue(writes.run(false, _ -> store.putMessage(due)).isOk());
     }
 
     private void revive() throws ReflectiveOperationException {

@@ -69,8 +69,9 @@ class PermitHookTest extends StoreScenario {
         permit.grantWithoutEnd(1);
 
         assertEquals(TimerMessageStore.PUT_OK, deliver(master.store()));
-        writes.begin();
-        assertEquals(PutMessageStatus.FLUSH_SLAVE_TIMEOUT, master.write("admitted just before the last slave left"));
+        assertEquals(
+                PutMessageStatus.FLUSH_SLAVE_TIMEOUT,
+                writes.run(false, _ -> master.write("admitted just before the last slave left")));
     }
 
     @Test
@@ -82,15 +83,19 @@ class PermitHookTest extends StoreScenario {
         store.getPutMessageHookList().add(new CommitHook(writes, store));
         ((ConfirmedHaService) store.getHaService()).setSyncStateSet(Set.of(1L, 2L));
         permit.grantWithoutEnd(1);
-        writes.begin();
 
         assertEquals(
                 PutMessageStatus.FLUSH_SLAVE_TIMEOUT,
-                store.putMessage(StoreReplica.message("does not ask to wait", Map.of("WAIT", "false")))
+                writes.run(
+                                false,
+                                _ -> store.putMessage(
+                                        StoreReplica.message("does not ask to wait", Map.of("WAIT", "false"))))
                         .getPutMessageStatus());
 
         store.getMessageStoreConfig().setBrokerRole(BrokerRole.ASYNC_MASTER);
-        assertEquals(PutMessageStatus.SERVICE_NOT_AVAILABLE, master.write("the role skips the slaves"));
+        assertEquals(
+                PutMessageStatus.SERVICE_NOT_AVAILABLE,
+                writes.run(false, _ -> master.write("the role skips the slaves")));
     }
 
     @Test
@@ -163,13 +168,10 @@ class PermitHookTest extends StoreScenario {
                 .forEach(request::addExtField);
         request.addExtField("extraInfo", ExtraInfoUtil.buildExtraInfo(0, 1, 60_000, 0, "t", "broker-a", 0, 0));
         EmbeddedChannel client = new EmbeddedChannel(new ChannelInboundHandlerAdapter());
-        writes.begin();
-        try {
-            return new ChangeInvisibleTimeProcessor(broker)
-                    .processRequest(client.pipeline().firstContext(), request);
-        } finally {
-            writes.end();
-        }
+        return writes.run(
+                false,
+                _ -> new ChangeInvisibleTimeProcessor(broker)
+                        .processRequest(client.pipeline().firstContext(), request));
     }
 
     private static long stored(DefaultMessageStore store) {

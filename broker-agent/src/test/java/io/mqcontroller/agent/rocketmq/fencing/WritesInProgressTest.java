@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.spi.WritePermit;
+import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
 
 class WritesInProgressTest {
@@ -14,18 +15,17 @@ class WritesInProgressTest {
     @Test
     void aWriteThatSawThePermitIsWaitedFor() {
         permit.grantWithoutEnd(4);
-        long ticket = writes.begin();
-        permit.revoke();
-        assertFalse(writes.awaitNone(20));
-        assertFalse(writes.mayAcknowledge(ticket));
-        writes.end();
+        duringWrite(ticket -> {
+            permit.revoke();
+            assertFalse(writes.awaitNone(20));
+            assertFalse(writes.mayAcknowledge(ticket));
+        });
         assertTrue(writes.awaitNone(20));
     }
 
     @Test
     void aRefusedWriteIsCountedOffToo() {
-        assertEquals(WritePermit.REFUSED, writes.begin());
-        writes.end();
+        duringWrite(ticket -> assertEquals(WritePermit.REFUSED, ticket));
         assertTrue(writes.awaitNone(0));
     }
 
@@ -33,26 +33,35 @@ class WritesInProgressTest {
     void aRejectedWriteDoesNotSuspendAPause() {
         permit.grantWithoutEnd(4);
         permit.pause();
-        writes.begin();
-        assertFalse(writes.mayAppend());
+        duringWrite(_ -> assertFalse(writes.mayAppend()));
     }
 
     @Test
     void aWriteThatHasBegunOutlastsAPauseButNotThePermit() {
         permit.grantWithoutEnd(4);
-        writes.begin();
-        permit.pause();
-        assertTrue(writes.mayAppend());
-        permit.revoke();
-        assertFalse(writes.mayAppend());
+        duringWrite(_ -> {
+            permit.pause();
+            assertTrue(writes.mayAppend());
+            permit.revoke();
+            assertFalse(writes.mayAppend());
+        });
     }
 
     @Test
     void aWriteIsAcknowledgedUnderItsOwnEpochOnly() {
         permit.grantWithoutEnd(4);
-        long ticket = writes.begin();
-        assertTrue(writes.mayAcknowledge(ticket));
-        permit.grantWithoutEnd(6);
-        assertFalse(writes.mayAcknowledge(ticket));
+        duringWrite(ticket -> {
+            assertTrue(writes.mayAcknowledge(ticket));
+            permit.grantWithoutEnd(6);
+            assertFalse(writes.mayAcknowledge(ticket));
+        });
+    }
+
+    private void duringWrite(LongConsumer checks) {
+        boolean ran = writes.run(false, ticket -> {
+            checks.accept(ticket);
+            return true;
+        });
+        assertTrue(ran);
     }
 }

@@ -21,7 +21,7 @@ class ClientSessionsTest extends RoutingFixture {
     @Test
     void theSessionsOfAConsumerGroupAreCopiedTogether() throws Exception {
         for (String group : List.of("a", "b", "a", "b")) {
-            router.before(RequestKind.SESSION, this).processRequest(newClient(), heartbeat(group, true));
+            arrive(newClient(), heartbeat(group, true));
         }
         forwarding.beginSwitchover();
         follow(true);

@@ -31,7 +31,7 @@ class DistinctConsumersTest {
         RemotingCommand request = RemotingCommand.createRequestCommand(RequestCode.QUERY_ASSIGNMENT, null);
         request.setBody("{\"consumerGroup\": \"g\"}".getBytes(StandardCharsets.UTF_8));
 
-        new DistinctConsumers(consumers).doBeforeRequest("", request);
+        new DistinctConsumers(consumers).beforeLookup(request);
 
         assertEquals(expected, group.getChannelInfoTable().keySet());
     }

@@ -95,7 +95,11 @@ class JoinHookTest extends RoutingFixture {
                         });
         broker.registerMessageStoreHook();
         store.getPutMessageHookList()
-                .addAll(0, List.of(new LoopbackClient(), new JoinHook(new CopySearch(store, SEARCHED_BYTES))));
+                .addAll(
+                        0,
+                        List.of(
+                                new LoopbackClient(),
+                                new JoinHook(new CopySearch(store, SEARCHED_BYTES), Dispatcher::currentSend)));
         stock = new SendMessageProcessor(broker) {
             @Override
             protected void doResponse(ChannelHandlerContext ctx, RemotingCommand request, RemotingCommand response) {

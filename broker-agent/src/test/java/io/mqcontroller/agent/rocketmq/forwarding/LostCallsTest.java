@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.companion.OpenCalls;
 import io.mqcontroller.agent.core.LostCall;
+import io.mqcontroller.agent.core.admission.RequestKind;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -196,7 +197,7 @@ class LostCallsTest {
         Client other = new Client(successor, HOST);
         other.send("0A00000900021A2B3C4D", 502);
         Client forwarder = new Client(successor, HOST);
-        RemotingCommand forwarded = ProxyForwarder.copyOf(sendOf(PROCESS, 0));
+        RemotingCommand forwarded = ForwardedRequests.copyOf(sendOf(PROCESS, 0));
         forwarded.setOpaque(502);
         successor.processes().onSend(forwarder.channel, forwarded);
         runTasks();

@@ -149,7 +149,7 @@ class ProxyForwarderTest {
                     Map.of("AccessKey", "app", "Signature", "of-app", "_mqcPassedOn", ""),
                     forwarded.request().getExtFields());
             assertEquals(tls, forwarded.ctx().pipeline().get(NettyRemotingServer.TLS_HANDLER_NAME) != null);
-            assertTrue(ProxyForwarder.remainingMs(forwarded.request()) < TIMEOUT_MS);
+            assertTrue(ForwardedRequests.remainingMs(forwarded.request()) < TIMEOUT_MS);
             assertEquals(client.getLocalSocketAddress(), bornHost(forwarded, true));
             respond(forwarded);
             assertEquals("stored", response.get().getRemark());

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.admission.AdmissionQueue;
+import io.mqcontroller.agent.core.admission.RequestKind;
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
 import java.io.IOException;
 import java.util.List;

@@ -3,15 +3,16 @@ package io.mqcontroller.agent.rocketmq.forwarding;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.rocketmq.compat.RequestFields;
 import io.netty.channel.ChannelHandlerContext;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Set;
-import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,11 +20,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 @NullMarked
 class RepeatedChangesTest extends RoutingFixture {
     private final Set<String> users = new HashSet<>();
-    private final NettyRequestProcessor master = new RepeatedChanges(nowMs::get).around(this);
+
+    @BeforeEach
+    void lead() {
+        slaves.lead();
+        permit.grantWithoutEnd(1);
+    }
 
     @Override
     public RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request) {
-        return users.add(RequestKind.field(request, "username"))
+        return users.add(RequestFields.get(request, "username"))
                 ? RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null)
                 : RemotingCommand.createResponseCommand(ResponseCode.SYSTEM_ERROR, "The user is existed");
     }
@@ -49,8 +55,6 @@ class RepeatedChangesTest extends RoutingFixture {
     private boolean create(String password, boolean atSlave) throws Exception {
         RemotingCommand request = request(RequestCode.AUTH_CREATE_USER, "username", "ann");
         request.setBody(password.getBytes(StandardCharsets.UTF_8));
-        return master.processRequest(client, atSlave ? ProxyForwarder.copyOf(request) : request)
-                        .getCode()
-                == ResponseCode.SUCCESS;
+        return codeFor(atSlave ? ForwardedRequests.copyOf(request) : request) == ResponseCode.SUCCESS;
     }
 }

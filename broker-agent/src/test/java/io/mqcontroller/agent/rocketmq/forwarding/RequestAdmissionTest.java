@@ -161,7 +161,7 @@ class RequestAdmissionTest extends RoutingFixture {
 
     @Test
     void aForwardedSendKeepsItsDeadline() throws Exception {
-        RemotingCommand late = ProxyForwarder.copyOf(send("a"));
+        RemotingCommand late = ForwardedRequests.copyOf(send("a"));
         late.setRemark("_mqcRemainingMs=100");
         assertEquals(REFUSED, codeFor(late));
         assertTrue(servedHere.isEmpty());
@@ -212,16 +212,14 @@ class RequestAdmissionTest extends RoutingFixture {
 
     @Test
     void aHeldReplyIsServedBeforeItsDeadlineUnlessItsClientHasGone() throws Exception {
-
-        EarlyReplies replies =
-                new EarlyReplies(this, Runnable::run, id -> false, () -> true, reply -> 1_000, nowMs::get);
+        forwarding.onPromotion();
         RemotingCommand reply = request(RequestCode.SEND_REPLY_MESSAGE_V2, "i", "REPLY_TO_CLIENT\1late");
         ChannelHandlerContext gone = newClient();
-        replies.processRequest(gone, request(RequestCode.SEND_REPLY_MESSAGE_V2, "i", "REPLY_TO_CLIENT\1late"));
-        replies.processRequest(client, reply);
+        arrive(gone, request(RequestCode.SEND_REPLY_MESSAGE_V2, "i", "REPLY_TO_CLIENT\1late"));
+        arrive(client, reply);
 
         gone.close();
-        nowMs.set(1_000 - AdmissionQueue.MIN_REMAINING_MS);
+        nowMs.set(2_500 - AdmissionQueue.MIN_REMAINING_MS);
 
         assertSame(reply, next(servedHere));
     }

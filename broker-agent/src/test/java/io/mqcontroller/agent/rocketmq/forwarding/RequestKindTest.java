@@ -44,7 +44,7 @@ class RequestKindTest {
         } finally {
             UnstartedBroker.stop(broker);
         }
-        List<Integer> rows = RequestKind.codesOf(kind -> true);
+        List<Integer> rows = RequestCodes.where(kind -> true);
         assertEquals(rows.size(), Set.copyOf(rows).size(), "a request has two rows");
         assertTrue(registered.contains(RequestCode.PULL_MESSAGE));
         rows.forEach(registered::remove);

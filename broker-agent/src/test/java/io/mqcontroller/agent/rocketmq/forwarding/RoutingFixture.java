@@ -4,12 +4,16 @@ import io.mqcontroller.agent.companion.OpenCalls;
 import io.mqcontroller.agent.companion.ProxyHeader;
 import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.admission.ProducerTimeouts;
-import io.mqcontroller.agent.rocketmq.fencing.AnswerGate;
-import io.mqcontroller.agent.rocketmq.fencing.PermittedProcessor;
+import io.mqcontroller.agent.core.admission.RequestKind;
+import io.mqcontroller.agent.core.ledger.SlaveLedger;
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
+import io.mqcontroller.agent.rocketmq.health.PullCounter;
 import io.mqcontroller.agent.rocketmq.tables.FollowedMaster;
 import io.mqcontroller.agent.spi.WritePermit;
+import io.mqcontroller.agent.tables.PendingChange;
+import io.mqcontroller.agent.tables.SharedLedger;
+import io.mqcontroller.agent.tables.TableFeed;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
@@ -19,12 +23,15 @@ import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -43,7 +50,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** Surrounds a router with a client, a local processor, a master and a clock that the test controls. */
+/** Surrounds a dispatcher with a client, a local processor, a master and a clock that the test controls. */
 @NullMarked
 abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestProcessor {
     static final String MASTER = "10.0.0.2:10911";
@@ -72,7 +79,17 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
             () -> Optional.of(openCalls),
             RELAY_MS,
             nowMs::get);
-    final RequestRouter router = forwarding.router(writes);
+    final Set<String> producers = ConcurrentHashMap.newKeySet();
+    final PullCounter pulls = new PullCounter();
+    final SharedLedger slaves = new SharedLedger(1, this::commitRule, nowMs::get, cause -> {});
+    final Dispatcher dispatcher = new Dispatcher(
+            forwarding,
+            writes,
+            (kind, ctx, request, stock) -> stock.processRequest(ctx, request),
+            new ConfirmedChanges(slaves, new NoTables(), PendingChange.WITHIN_MS),
+            pulls,
+            nowMs::get);
+    volatile ExecutorService pool = ImmediateEventExecutor.INSTANCE;
     volatile ChannelHandlerContext client = newClient();
 
     volatile Optional<FollowedMaster> followed = Optional.empty();
@@ -94,6 +111,38 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
             CompletableFuture<RemotingCommand> response) {
         void respond(int code) {
             response.complete(RemotingCommand.createResponseCommand(code, null));
+        }
+    }
+
+    private static final class NoTables implements ConfirmedChanges.Broker {
+        @Override
+        public List<TableFeed> feedsOf(Set<String> tables) {
+            return List.of();
+        }
+
+        @Override
+        public long storeDeletions() {
+            return SlaveLedger.NO_MARK;
+        }
+
+        @Override
+        public boolean isAllAck() {
+            return true;
+        }
+
+        @Override
+        public boolean isMaster() {
+            return false;
+        }
+
+        @Override
+        public boolean withholds() {
+            return false;
+        }
+
+        @Override
+        public long offsetOf(String group, String topic, int queue) {
+            return -1;
         }
     }
 
@@ -147,24 +196,20 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
     }
 
     RemotingCommand arrive(RemotingCommand request) throws Exception {
+        return arrive(client, request);
+    }
+
+    /** Does what RocketMQ's server does with a request. */
+    RemotingCommand arrive(ChannelHandlerContext from, RemotingCommand request) throws Exception {
         RequestKind kind = Arrays.stream(RequestKind.values())
-                .filter(row -> row.codes()
+                .filter(row -> RequestCodes.of(row)
                         .contains(
                                 request.getCode() == RepeatedSend.CODE ? RequestCode.SEND_MESSAGE : request.getCode()))
                 .findFirst()
                 .orElseThrow();
-        NettyRequestProcessor processor = kind.storesMessage()
-                ? new PermittedProcessor(this, writes, new AnswerGate(writes), router.writeHolder())
-                : router.before(kind, this);
-        if (kind.appends() || kind.isAnsweredByDeadline()) {
-            NettyRequestProcessor admitted = forwarding.admission().before(processor);
-            Runnable processing =
-                    () -> WriteAnswers.sendResultOf(client, request, () -> admitted.processRequest(client, request));
-            new AdmittingExecutor(forwarding.admission(), kind, ImmediateEventExecutor.INSTANCE)
-                    .submit(new RequestTask(processing, client.channel(), request));
-        } else {
-            Optional.ofNullable(processor.processRequest(client, request)).ifPresent(responses::add);
-        }
+        Dispatcher.Entry entry = dispatcher.entry(kind, this, pool);
+        Runnable task = () -> WriteAnswers.sendResultOf(from, request, () -> entry.processRequest(from, request));
+        entry.arrivals().submit(new RequestTask(task, from.channel(), request));
         return request;
     }
 
@@ -238,6 +283,11 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
     @Override
     public boolean hasStaleLog() {
         return stale;
+    }
+
+    @Override
+    public boolean hasProducer(String clientId) {
+        return producers.contains(clientId);
     }
 
     @Override

@@ -1,8 +1,9 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.mqcontroller.agent.companion.OpenCalls;
-import io.mqcontroller.agent.core.admission.ClientRequest.Type;
+import io.mqcontroller.agent.core.admission.AdmissionQueue.Decision;
 import io.mqcontroller.agent.core.admission.Deadlines.Deadline;
+import io.mqcontroller.agent.core.admission.RequestKind;
 import io.mqcontroller.agent.rocketmq.health.SendCounter;
 import io.mqcontroller.agent.runtime.Clock;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -10,7 +11,6 @@ import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ForkJoinPool;
 import java.util.stream.Stream;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -25,15 +25,23 @@ final class SendCountingCost {
 
     private SendCountingCost() {}
 
+    private static final class NeverRun implements Call.Runner {
+        @Override
+        public void run(Decision<Call> decision) {}
+
+        @Override
+        public void submit(Decision<Call> decision) {}
+    }
+
     public static void main(String[] args) {
         RemotingCommand request = RemotingCommand.createRequestCommand(RequestCode.SEND_MESSAGE_V2, null);
         request.addExtField("b", "topic");
         RemotingCommand response = RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
-        Call.Arrival arrival =
-                new Call.Arrival(RequestKind.SEND, new EmbeddedChannel(), request, () -> {}, ForkJoinPool.commonPool());
+        Call.Arrival arrival = new Call.Arrival(
+                RequestKind.SEND, ClientPolicy.JAVA, new EmbeddedChannel(), request, () -> {}, new NeverRun());
         for (int round = 0; round < 10; round++) {
             SendCounter sends = new SendCounter();
-            List<Call> calls = Stream.generate(() -> new Call(arrival, Type.SEND, Deadline.ofFirstAttempt(0, 0), false))
+            List<Call> calls = Stream.generate(() -> new Call(arrival, true, Deadline.ofFirstAttempt(0, 0), false))
                     .limit(SENDS)
                     .toList();
             long beganNanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.admission.ProducerTimeouts;
+import io.mqcontroller.agent.core.admission.RequestKind;
 import io.mqcontroller.agent.core.health.SendTally;
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
 import java.util.List;
@@ -38,7 +39,7 @@ class UnconfirmedSendsTest extends RoutingFixture {
     @ParameterizedTest
     @CsvSource({"10, FLUSH_DISK_TIMEOUT", "11, SLAVE_NOT_AVAILABLE", "12, FLUSH_SLAVE_TIMEOUT"})
     void everyKindOfSendGetsAnErrorThatNamesTheStatus(int status, String name) throws Exception {
-        for (int code : RequestKind.SEND.codes()) {
+        for (int code : RequestCodes.where(RequestKind::isSend)) {
             RemotingCommand response = store(request(code), status);
 
             assertEquals(ResponseCode.SYSTEM_ERROR, response.getCode());
@@ -64,7 +65,7 @@ class UnconfirmedSendsTest extends RoutingFixture {
 
     @Test
     void aForwardedSendIsLateAndNotRepeatedWhicheverBrokerFailsIt() throws Exception {
-        RemotingCommand ofMaster = store(ProxyForwarder.copyOf(send()), ResponseCode.FLUSH_SLAVE_TIMEOUT);
+        RemotingCommand ofMaster = store(ForwardedRequests.copyOf(send()), ResponseCode.FLUSH_SLAVE_TIMEOUT);
         assertEquals(ResponseCode.SYSTEM_ERROR, ofMaster.getCode());
         permit.revoke();
         forwarding.beginSwitchover();

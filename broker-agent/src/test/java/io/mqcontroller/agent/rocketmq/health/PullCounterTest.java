@@ -1,15 +1,9 @@
 package io.mqcontroller.agent.rocketmq.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.mqcontroller.agent.core.health.SendTally;
 import io.netty.channel.embedded.EmbeddedChannel;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import org.apache.rocketmq.remoting.netty.RequestTask;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -20,12 +14,10 @@ import org.junit.jupiter.api.Test;
 @NullMarked
 class PullCounterTest {
     private final PullCounter pulls = new PullCounter();
-    private final ExecutorService threads = pulls.around(Executors.newSingleThreadExecutor());
     private final EmbeddedChannel client = new EmbeddedChannel();
 
     @AfterEach
     void stop() {
-        threads.shutdown();
         client.finishAndReleaseAll();
     }
 
@@ -34,7 +26,7 @@ class PullCounterTest {
     }
 
     private void arrive(RemotingCommand request) {
-        assertNotNull(threads.submit(new RequestTask(() -> {}, client, request)));
+        pulls.await(client, request);
     }
 
     private void respond(RemotingCommand request, int code, String remark) {
@@ -69,9 +61,8 @@ class PullCounterTest {
 
     @Test
     void aPullThatGetsNoThreadIsRejected() {
-        threads.shutdown();
         RemotingCommand request = pull();
-        assertThrows(RejectedExecutionException.class, () -> arrive(request));
+        arrive(request);
         respond(request, ResponseCode.SYSTEM_BUSY, "[OVERLOAD]");
 
         assertEquals(1, pulls.total().rejected());

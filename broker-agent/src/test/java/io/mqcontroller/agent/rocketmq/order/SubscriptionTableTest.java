@@ -2,7 +2,7 @@ package io.mqcontroller.agent.rocketmq.order;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mqcontroller.agent.rocketmq.forwarding.RequestKind;
+import io.mqcontroller.agent.rocketmq.compat.RequestFields;
 import io.mqcontroller.agent.rocketmq.tables.UnstartedBroker;
 import java.nio.file.Path;
 import java.util.Map;
@@ -61,6 +61,6 @@ class SubscriptionTableTest {
         Map.of("consumerGroup", "g", "topic", "t", "sysFlag", "2", "subVersion", Long.toString(version))
                 .forEach(pull::addExtField);
         table.complete(pull);
-        return RequestKind.field(pull, "sysFlag") + " " + RequestKind.field(pull, "subscription");
+        return RequestFields.get(pull, "sysFlag") + " " + RequestFields.get(pull, "subscription");
     }
 }

@@ -1,10 +1,7 @@
-package io.mqcontroller.agent.rocketmq.forwarding;
-
-import org.jspecify.annotations.NullMarked;
+package io.mqcontroller.agent.core.admission;
 
 /** Names the states of a broker that decide where a request goes. They are the columns of {@link RequestKind}, in this order. */
-@NullMarked
-enum RoutingState {
+public enum RoutingState {
     MASTER,
     /** A master with fewer than {@code minInSyncReplicas} replicas in sync. */
     BELOW_MINIMUM,
@@ -16,5 +13,16 @@ enum RoutingState {
     /** A slave whose master does not respond, or has not responded yet. */
     LONE_SLAVE,
     /** A former master that is closing its store, and keeps its ports open for its clients. */
-    STOPPING
+    STOPPING,
+    /** A stopping broker that has ended its forwarding, and responds to the last requests. */
+    CLOSED;
+
+    public boolean hasPermit() {
+        return this == MASTER || this == BELOW_MINIMUM;
+    }
+
+    /** The route of a producer's send, which sets the pace of the {@link AdmissionQueue}. */
+    public Route routeOfSends() {
+        return RequestKind.SEND.routeIn(this);
+    }
 }

@@ -1,51 +1,37 @@
 package io.mqcontroller.agent.rocketmq.consumers;
 
+import io.mqcontroller.agent.rocketmq.compat.RequestFields;
 import io.mqcontroller.agent.rocketmq.consumers.ConsumerRewind.Lookup;
 import io.mqcontroller.agent.rocketmq.consumers.ConsumerRewind.Reader;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
-import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.client.ClientChannelInfo;
 import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.sysflag.PullSysFlag;
-import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.header.PullMessageResponseHeader;
 
-/** Applies the {@link ConsumerRewind} to pulls and offset commits before RocketMQ serves them. */
-record RewindingProcessor(NettyRequestProcessor stock, ConsumerRewind rewind, BrokerController broker)
-        implements NettyRequestProcessor {
-    static final List<Integer> CODES = List.of(
-            RequestCode.PULL_MESSAGE,
-            RequestCode.LITE_PULL_MESSAGE,
-            RequestCode.UPDATE_CONSUMER_OFFSET,
-            RequestCode.GET_MAX_OFFSET,
-            RequestCode.SEARCH_OFFSET_BY_TIMESTAMP);
-
+/** Applies the {@link ConsumerRewind} to the pulls, offset commits and lookups of a starting point that RocketMQ is about to serve here. */
+record RewindCheck(ConsumerRewind rewind, BrokerController broker) {
     private static final String COMMIT_OFFSET = "commitOffset";
 
-    @Override
-    public RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request) throws Exception {
-        Optional<RemotingCommand> redirect = rewind.isWatching() && request.getExtFields() != null
-                ? check(ctx.channel(), request)
-                : Optional.empty();
-        return redirect.isPresent() ? redirect.get() : stock.processRequest(ctx, request);
+    /** Returns the response that replaces RocketMQ's, if any. It may also lower the offset that the request commits. */
+    Optional<RemotingCommand> redirectOf(Channel channel, RemotingCommand request) {
+        return rewind.isWatching() && request.getExtFields() != null ? check(channel, request) : Optional.empty();
     }
 
     private Optional<RemotingCommand> check(Channel channel, RemotingCommand request) {
-        Lookup lookup = new Lookup(channel.id(), text(request, "topic"), (int) number(request, "queueId"));
+        Lookup lookup = new Lookup(channel.id(), RequestFields.get(request, "topic"), (int) number(request, "queueId"));
         if (request.getCode() == RequestCode.GET_MAX_OFFSET
                 || request.getCode() == RequestCode.SEARCH_OFFSET_BY_TIMESTAMP) {
             rewind.onLookup(lookup);
             return Optional.empty();
         }
-        String group = text(request, "consumerGroup");
+        String group = RequestFields.get(request, "consumerGroup");
         ConsumerGroupInfo online = broker.getConsumerManager().getConsumerGroupInfo(group);
         ClientChannelInfo client = online == null ? null : online.findChannel(channel);
         Reader reader = new Reader(group, client == null ? "" : client.getClientId(), lookup.topic(), lookup.queue());
@@ -64,7 +50,7 @@ record RewindingProcessor(NettyRequestProcessor stock, ConsumerRewind rewind, Br
             RemotingCommand request, Reader reader, ConsumerPosition position, boolean lookedUp) {
         long offset = number(request, "queueOffset");
         int flags = (int) number(request, "sysFlag");
-        if (offset < 0 || flags < 0 || !text(request, "liteTopic").isEmpty()) {
+        if (offset < 0 || flags < 0 || !RequestFields.get(request, "liteTopic").isEmpty()) {
             return Optional.empty();
         }
         // Push and lite pull consumers wait for messages. A pull that does not is a read at an explicit offset.
@@ -110,21 +96,12 @@ record RewindingProcessor(NettyRequestProcessor stock, ConsumerRewind rewind, Br
         return response;
     }
 
-    private static String text(RemotingCommand request, String field) {
-        return Objects.requireNonNullElse(request.getExtFields().get(field), "");
-    }
-
     /** Negative for a malformed field, which RocketMQ then rejects itself. */
     private static long number(RemotingCommand request, String field) {
         try {
-            return Long.parseLong(text(request, field));
+            return Long.parseLong(RequestFields.get(request, field));
         } catch (NumberFormatException e) {
             return -1;
         }
-    }
-
-    @Override
-    public boolean rejectRequest() {
-        return stock.rejectRequest();
     }
 }

@@ -2,31 +2,30 @@ package io.mqcontroller.agent.rocketmq.forwarding;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.LostCall;
 import io.mqcontroller.agent.core.admission.AdmissionQueue;
+import io.mqcontroller.agent.core.admission.RequestKind;
+import io.mqcontroller.agent.core.admission.Route;
+import io.mqcontroller.agent.core.admission.RoutingState;
 import io.mqcontroller.agent.rocketmq.tables.FollowedMaster;
 import io.netty.channel.ChannelHandlerContext;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
-import org.apache.rocketmq.remoting.netty.RequestTask;
 import org.apache.rocketmq.remoting.protocol.LanguageCode;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -37,25 +36,28 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Checks where the requests of consumers go. */
+/** Checks where the requests of consumers and operators go. */
 @NullMarked
-class RequestRouterTest extends RoutingFixture {
+class DispatcherTest extends RoutingFixture {
     @Test
     void aPollIsRecordedWhileItWaitsForAThread() throws Exception {
         permit.grantWithoutEnd(1);
         assertEquals(ResponseCode.SUCCESS, codeFor(request(RequestCode.HEART_BEAT)));
         RemotingCommand pull = longPull();
         CompletableFuture<Void> released = new CompletableFuture<>();
+        List<LostCall> recorded;
 
-        try (ExecutorService busy = forwarding.recordingPolls(RequestKind.PULL, Executors.newSingleThreadExecutor())) {
+        try (ExecutorService busy = Executors.newSingleThreadExecutor()) {
             busy.execute(released::join);
-            assertNotNull(busy.submit(new RequestTask(() -> {}, client.channel(), pull)));
+            pool = busy;
+            arrive(pull);
+            recorded = openCalls.lostAt(0);
             released.complete(null);
         }
 
         assertEquals(
                 List.of(pull.getOpaque()),
-                openCalls.lostAt(0).stream().map(LostCall::number).toList());
+                recorded.stream().map(LostCall::number).toList());
     }
 
     @ParameterizedTest
@@ -64,9 +66,9 @@ class RequestRouterTest extends RoutingFixture {
         forwarding.beginSwitchover();
         permit.grantWithoutEnd(3);
         assertEquals(Route.SERVE, kind.routeIn(RoutingState.MASTER));
-        for (int code : kind.codes()) {
+        for (int code : RequestCodes.of(kind)) {
             assertEquals(ResponseCode.SUCCESS, codeFor(request(code)));
-            assertEquals(ResponseCode.SUCCESS, codeFor(ProxyForwarder.copyOf(request(code))));
+            assertEquals(ResponseCode.SUCCESS, codeFor(ForwardedRequests.copyOf(request(code))));
         }
     }
 
@@ -75,8 +77,8 @@ class RequestRouterTest extends RoutingFixture {
     void noRequestIsForwardedTwice() throws Exception {
         forwarding.beginSwitchover();
         follow(true);
-        for (int code : RequestKind.codesOf(kind -> kind != RequestKind.SESSION)) {
-            arrive(ProxyForwarder.copyOf(request(code)));
+        for (int code : RequestCodes.where(kind -> kind != RequestKind.SESSION)) {
+            arrive(ForwardedRequests.copyOf(request(code)));
             if (responses.isEmpty()) {
                 nowMs.addAndGet(AdmissionQueue.ELECTION_NOTICE_MS);
             }
@@ -88,7 +90,7 @@ class RequestRouterTest extends RoutingFixture {
     @Test
     void progressIsHeldDuringASwitchover() throws Exception {
         forwarding.beginSwitchover();
-        List<Integer> codes = RequestKind.codesOf(RequestKind::changesProgress);
+        List<Integer> codes = RequestCodes.where(RequestKind::changesProgress);
         for (int code : codes) {
             arrive(request(code));
         }
@@ -149,7 +151,7 @@ class RequestRouterTest extends RoutingFixture {
 
     @Test
     void aHeldPopDeliversOnlyWithAPermit() throws Exception {
-        NettyRequestProcessor woken = router.beforeWoken(RequestKind.POP, this);
+        NettyRequestProcessor woken = dispatcher.beforeWoken(RequestKind.POP, this);
         RemotingCommand pop = request(RequestCode.POP_MESSAGE, "pollTime", "15000");
         assertEquals(
                 ResponseCode.POLLING_TIMEOUT, woken.processRequest(client, pop).getCode());
@@ -175,13 +177,13 @@ class RequestRouterTest extends RoutingFixture {
     void aFormerMasterGivesGoAListOfConsumersOrNoResponse() throws Exception {
         forwarding.beginSwitchover();
         follow(true);
-        NettyRequestProcessor lists = router.before(RequestKind.LOOKUP, this);
         RemotingCommand query = request(RequestCode.GET_CONSUMER_LIST_BY_GROUP);
         query.setLanguage(LanguageCode.GO);
-        assertEquals(ResponseCode.SUCCESS, lists.processRequest(client, query).getCode());
+        assertEquals(ResponseCode.SUCCESS, codeFor(query));
 
         codeHere = ResponseCode.SYSTEM_ERROR;
-        assertNull(lists.processRequest(client, query));
+        arrive(query);
+        assertTrue(responses.isEmpty());
         next(forwarded).respond(ResponseCode.SYSTEM_ERROR);
         arrive(query);
         Forwarded withoutMaster = next(forwarded);
@@ -225,7 +227,7 @@ class RequestRouterTest extends RoutingFixture {
         stale = true;
         arrive(request(RequestCode.QUERY_CONSUMER_OFFSET, "queueId", "1"));
         nowMs.set(4_500);
-        for (int code : RequestKind.STARTING_POINT.codes()) {
+        for (int code : RequestCodes.of(RequestKind.STARTING_POINT)) {
             await().until(() -> codeFor(request(code, "queueId", "1")) == ResponseCode.SYSTEM_BUSY);
             assertEquals(ResponseCode.SUCCESS, codeFor(request(code, "queueId", "2")));
         }
@@ -255,14 +257,15 @@ class RequestRouterTest extends RoutingFixture {
         List<ChannelHandlerContext> crowd =
                 Stream.generate(this::newClient).limit(30).toList();
         for (ChannelHandlerContext member : crowd) {
-            router.before(RequestKind.SESSION, this).processRequest(member, request(RequestCode.HEART_BEAT));
+            arrive(member, request(RequestCode.HEART_BEAT));
         }
+        responses.clear();
         closedToConsumers = true;
         forwarding.beginSwitchover();
         follow(true);
         forwarding.onRoleChange();
         for (ChannelHandlerContext member : crowd) {
-            router.before(RequestKind.PULL, this).processRequest(member, longPull());
+            arrive(member, longPull());
         }
         arrive(request(RequestCode.ACK_MESSAGE));
 
@@ -325,7 +328,18 @@ class RequestRouterTest extends RoutingFixture {
     }
 
     @Test
-    void aSlaveOfAnOlderMasterServesChangesOfUsers() throws Exception {
+    void aMasterThatIsDemotedDuringAChangeDoesNotConfirmIt() throws Exception {
+        slaves.lead();
+        permit.grantWithoutEnd(1);
+        assertEquals(ResponseCode.SUCCESS, codeFor(request(RequestCode.UPDATE_AND_CREATE_TOPIC)));
+
+        whileServing = slaves::resign;
+
+        assertEquals(ResponseCode.SYSTEM_ERROR, codeFor(request(RequestCode.UPDATE_AND_CREATE_TOPIC)));
+    }
+
+    @Test
+    void aSlaveOfAnUnmodifiedMasterServesChangesOfUsers() throws Exception {
         followed = Optional.of(new FollowedMaster(MASTER, true, false));
 
         assertSame(arrive(request(RequestCode.AUTH_CREATE_USER)), next(servedHere));
@@ -346,23 +360,45 @@ class RequestRouterTest extends RoutingFixture {
 
     @Test
     void aNewMasterHoldsAReplyUntilItsRequesterHasRegistered() throws Exception {
-        Set<String> registered = ConcurrentHashMap.newKeySet();
-        EarlyReplies replies = new EarlyReplies(
-                this, Runnable::run, registered::contains, forwarding::expectsClients, reply -> 2_500, nowMs::get);
         permit.grantWithoutEnd(1);
         forwarding.onPromotion();
         RemotingCommand toLate = request(RequestCode.SEND_REPLY_MESSAGE_V2, "i", "REPLY_TO_CLIENT\1late");
         RemotingCommand toGone = request(RequestCode.SEND_REPLY_MESSAGE, "properties", "REPLY_TO_CLIENT\1gone");
 
-        assertNull(replies.processRequest(client, toGone));
-        assertNull(replies.processRequest(client, toLate));
-        registered.add("late");
+        arrive(toGone);
+        arrive(newClient(), toLate);
+        assertTrue(servedHere.isEmpty() && responses.isEmpty());
+        producers.add("late");
         assertSame(toLate, next(servedHere));
-        nowMs.set(2_500);
+        nowMs.set(2_500 - AdmissionQueue.MIN_REMAINING_MS);
         assertSame(toGone, next(servedHere));
+        await().until(forwarding.admission()::isIdle);
 
         nowMs.set(RELAY_MS);
-        assertNotNull(replies.processRequest(client, toGone), "long after the promotion");
+        assertSame(arrive(newClient(), toGone), servedHere.poll(), "long after the promotion");
+    }
+
+    @Test
+    void aHeldReplyFollowsTheRoleToTheNextMaster() throws Exception {
+        permit.grantWithoutEnd(1);
+        forwarding.onPromotion();
+        RemotingCommand reply = arrive(request(RequestCode.SEND_REPLY_MESSAGE_V2, "i", "REPLY_TO_CLIENT\1late"));
+
+        forwarding.beginSwitchover();
+        follow(true);
+        permit.revoke();
+        producers.add("late");
+
+        assertSame(reply, next(forwarded).request());
+        assertTrue(servedHere.isEmpty());
+    }
+
+    @Test
+    void aPullThatGetsNoThreadIsLeftToRocketMqsRejection() {
+        pool = Executors.newSingleThreadExecutor();
+        pool.shutdown();
+
+        assertThrows(RejectedExecutionException.class, () -> arrive(longPull()));
     }
 
     @Test
@@ -380,7 +416,7 @@ class RequestRouterTest extends RoutingFixture {
     void aPreparationConnectsEveryClientAndSendsNothing() throws Exception {
         int clients = 3 * Preconnection.INITIAL_WINDOW;
         for (int i = 0; i < clients; i++) {
-            router.before(RequestKind.SESSION, this).processRequest(newClient(), request(RequestCode.HEART_BEAT));
+            arrive(newClient(), request(RequestCode.HEART_BEAT));
         }
         CompletableFuture<Void> prepared = forwarding.prepare(MASTER);
         for (int i = 0; i < clients; i++) {

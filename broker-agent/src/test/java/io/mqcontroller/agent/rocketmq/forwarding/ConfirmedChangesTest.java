@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -31,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the responses of a master to changes, and which requests end its withholding. The stored offset is 10. */
 @NullMarked
-class ConfirmationHookTest implements ConfirmationHook.Broker, Table<String> {
+class ConfirmedChangesTest implements ConfirmedChanges.Broker, Table<String> {
     private static final long PATIENCE_MS = 60_000;
 
     private final Map<String, String> topics = new HashMap<>();
@@ -50,9 +51,9 @@ class ConfirmationHookTest implements ConfirmationHook.Broker, Table<String> {
             () -> Clock.monotonicMs() + skippedMs,
             cause -> agent.run());
     private final TableFeed feed;
-    private ConfirmationHook hook = new ConfirmationHook(slaves, this, 20);
+    private ConfirmedChanges changes = new ConfirmedChanges(slaves, this, 20);
 
-    ConfirmationHookTest() throws IOException {
+    ConfirmedChangesTest() throws IOException {
         slaves.lead();
         feed = new TableFeed(
                 new TableReplica(this, Path.of("unused")),
@@ -70,16 +71,16 @@ class ConfirmationHookTest implements ConfirmationHook.Broker, Table<String> {
         RemotingCommand request = RemotingCommand.createRequestCommand(code, null);
         Map.of("topic", topic, "queueId", "0", "commitOffset", offset).forEach(request::addExtField);
         RemotingCommand response = RemotingCommand.createResponseCommand(outcome, "");
-        hook.doBeforeRequest("", request);
+        Consumer<RemotingCommand> confirm = changes.begin(request);
         skippedMs += changeTakesMs;
-        hook.doAfterResponse("", request, response);
+        confirm.accept(response);
         remark = response.getRemark();
         return response.getCode();
     }
 
     /** The usual deadline can pass on a busy machine before the wait has begun. */
     private void dropFormerMembersOnRequest() {
-        hook = new ConfirmationHook(slaves, this, PATIENCE_MS);
+        changes = new ConfirmedChanges(slaves, this, PATIENCE_MS);
         agent = () -> {
             active = false;
             slaves.settle();
@@ -154,7 +155,7 @@ class ConfirmationHookTest implements ConfirmationHook.Broker, Table<String> {
             active = false;
             slaves.settle();
         };
-        hook = new ConfirmationHook(slaves, this, PATIENCE_MS);
+        changes = new ConfirmedChanges(slaves, this, PATIENCE_MS);
         assertEquals(ResponseCode.SYSTEM_ERROR, deleteUser());
         assertTrue(remark.contains("epoch as master has ended"), remark);
     }

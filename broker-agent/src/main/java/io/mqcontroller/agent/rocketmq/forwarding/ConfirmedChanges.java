@@ -1,8 +1,10 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import io.mqcontroller.agent.core.admission.RequestKind;
 import io.mqcontroller.agent.core.ledger.Outcome;
 import io.mqcontroller.agent.core.ledger.SlaveLedger;
 import io.mqcontroller.agent.rocketmq.compat.CompatibilityTable;
+import io.mqcontroller.agent.rocketmq.compat.RequestFields;
 import io.mqcontroller.agent.tables.PendingChange;
 import io.mqcontroller.agent.tables.SharedLedger;
 import io.mqcontroller.agent.tables.TableFeed;
@@ -15,21 +17,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.apache.rocketmq.common.MixAll;
-import org.apache.rocketmq.remoting.RPCHook;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Holds a master's response to an administrative change until the change would survive a failover, and otherwise turns it into an error.
- * RocketMQ runs these requests on its pools, not on an event loop. The hook also reports the requests of consumers that the election of a
+ * RocketMQ runs these requests on its pools, not on an event loop. It also reports the requests of consumers that the election of a
  * former member would undo. It acts on responses, so that a rejected request changes nothing.
  */
 @NullMarked
-public final class ConfirmationHook implements RPCHook {
+public final class ConfirmedChanges {
     private static final Set<String> TOPICS = Set.of("topics", "topicQueueMapping");
     private static final Set<String> GROUPS = Set.of("subscriptionGroup", "forbidden");
     private static final Set<String> ACCESS = Set.of("users", "acls");
@@ -40,17 +41,10 @@ public final class ConfirmationHook implements RPCHook {
             RequestCode.CLEAN_EXPIRED_CONSUMEQUEUE,
             RequestCode.CLEAN_UNUSED_TOPIC);
 
-    private final Set<Integer> changes = Set.copyOf(RequestKind.codesOf(RequestKind::changesMetadata));
+    private final Set<Integer> changes = Set.copyOf(RequestCodes.where(RequestKind::changesMetadata));
     private final SharedLedger slaves;
     private final Broker broker;
     private final long withinMs;
-
-    @SuppressWarnings("ThreadLocalUsage") // Each broker has its own.
-    private final ThreadLocal<@Nullable PendingChange> begun = new ThreadLocal<>();
-
-    /** Whether this thread's commit lowers an offset while former members are electable. */
-    @SuppressWarnings("ThreadLocalUsage") // Each broker has its own.
-    private final ThreadLocal<Boolean> movesBack = ThreadLocal.withInitial(() -> false);
 
     /** Provides the state that requests change. */
     public interface Broker {
@@ -71,7 +65,7 @@ public final class ConfirmationHook implements RPCHook {
     }
 
     /** @param withinMs counts from the moment at which RocketMQ has made a change */
-    public ConfirmationHook(SharedLedger slaves, Broker broker, long withinMs) {
+    public ConfirmedChanges(SharedLedger slaves, Broker broker, long withinMs) {
         this.slaves = slaves;
         this.broker = broker;
         this.withinMs = withinMs;
@@ -100,55 +94,52 @@ public final class ConfirmationHook implements RPCHook {
         };
     }
 
-    private boolean isAdministrative(int code) {
-        return changes.contains(code) || QUEUE_DELETIONS.contains(code);
-    }
-
-    @Override
-    public void doBeforeRequest(String client, RemotingCommand request) {
+    /**
+     * To be called before the permit is checked, so that a master that is demoted after that check confirms nothing.
+     *
+     * @return takes RocketMQ's response if the request is served here; it blocks while a change is unconfirmed
+     */
+    public Consumer<RemotingCommand> begin(RemotingCommand request) {
         int code = request.getCode();
-        if (code == RequestCode.UPDATE_CONSUMER_OFFSET) {
-            movesBack.set(broker.withholds() && lowersOffset(request) && broker.isMaster());
-        } else if (isAdministrative(code)) {
-            begun.set(PendingChange.begin(slaves, () -> broker.feedsOf(tablesChangedBy(code)), withinMs));
+        if (code == RequestCode.QUERY_CONSUMER_OFFSET) {
+            return response -> onQueried(request, response);
+        } else if (code == RequestCode.UPDATE_CONSUMER_OFFSET
+                && broker.withholds()
+                && lowersOffset(request)
+                && broker.isMaster()) {
+            return this::onMovedBack;
+        } else if (changes.contains(code) || QUEUE_DELETIONS.contains(code)) {
+            PendingChange change = PendingChange.begin(slaves, () -> broker.feedsOf(tablesChangedBy(code)), withinMs);
+            return response -> onChanged(change, request, response);
         }
+        return _ -> {};
     }
 
     /** The loss of any other commit only repeats messages. */
     private boolean lowersOffset(RemotingCommand commit) {
         try {
-            return Long.parseLong(RequestKind.field(commit, "commitOffset"))
+            return Long.parseLong(RequestFields.get(commit, "commitOffset"))
                     < broker.offsetOf(
-                            RequestKind.field(commit, "consumerGroup"),
-                            RequestKind.field(commit, "topic"),
-                            Integer.parseInt(RequestKind.field(commit, "queueId")));
+                            RequestFields.get(commit, "consumerGroup"),
+                            RequestFields.get(commit, "topic"),
+                            Integer.parseInt(RequestFields.get(commit, "queueId")));
         } catch (NumberFormatException rejectedByRocketMq) {
             return false;
         }
     }
 
-    @Override
-    public void doAfterResponse(String client, RemotingCommand request, @Nullable RemotingCommand response) {
-        if (response == null) {
-            return;
+    private void onMovedBack(RemotingCommand response) {
+        if (response.getCode() == ResponseCode.SUCCESS) {
+            slaves.tell(ledger -> ledger.endWithholding("a consumer has committed a lower offset"));
         }
-        int code = request.getCode();
-        if (code == RequestCode.QUERY_CONSUMER_OFFSET
-                && response.getCode() == ResponseCode.QUERY_NOT_FOUND
-                && !RequestKind.field(request, "topic").startsWith(MixAll.getRetryTopic(""))
+    }
+
+    private void onQueried(RemotingCommand query, RemotingCommand response) {
+        if (response.getCode() == ResponseCode.QUERY_NOT_FOUND
+                && !RequestFields.get(query, "topic").startsWith(MixAll.getRetryTopic(""))
                 && broker.isMaster()) {
             // Except in a retry topic, the consumer starts at the end. It would later start at another end.
             slaves.tell(ledger -> ledger.endWithholding("a consumer starts without a stored offset"));
-        } else if (code == RequestCode.UPDATE_CONSUMER_OFFSET) {
-            if (response.getCode() == ResponseCode.SUCCESS && movesBack.get()) {
-                slaves.tell(ledger -> ledger.endWithholding("a consumer has committed a lower offset"));
-            }
-        } else if (isAdministrative(code)) {
-            PendingChange change = begun.get();
-            begun.remove();
-            if (change != null) {
-                onChanged(change, request, response);
-            }
         }
     }
 
@@ -159,18 +150,11 @@ public final class ConfirmationHook implements RPCHook {
                 response.setRemark("the change is effective on this broker, but a failover may undo it: " + cause
                         + ", and repeat the change on the master");
             });
-        } else if (!change.isOnMaster() && isAlreadyMade(request, response)) {
-            // A slave of an older master serves what mqadmin -c sends, and may have the change from that master.
+        } else if (!change.isOnMaster() && RepeatedChanges.isAlreadyMade(request, response)) {
+            // A slave of an unmodified master serves what mqadmin -c sends, and may have the change from that master.
             response.setCode(ResponseCode.SUCCESS);
             response.setRemark(null);
         }
-    }
-
-    /** Whether RocketMQ has rejected a change only because its result holds already. */
-    static boolean isAlreadyMade(RemotingCommand request, RemotingCommand response) {
-        String remark = String.valueOf(response.getRemark());
-        return (request.getCode() == RequestCode.AUTH_CREATE_USER && remark.contains("user is existed"))
-                || (request.getCode() == RequestCode.AUTH_DELETE_ACL && remark.contains("acl is not exist"));
     }
 
     /** Blocks until the change is confirmed, or until its deadline. */

@@ -64,8 +64,11 @@ final class CopySearch {
         log = new LogRanges(store);
     }
 
-    /** @param before was read before the lost attempt began */
-    Result find(MessageExt send, LogTip before) {
+    /**
+     * @param bornHost the address of the client's connection, as a record holds it
+     * @param before was read before the lost attempt began
+     */
+    Result find(MessageExt send, ByteBuffer bornHost, LogTip before) {
         List<Message> parts = send instanceof MessageExtBatch batch && !batch.isInnerBatch()
                 ? partsOfBatch(send.getBody())
                 : List.of(send);
@@ -81,7 +84,7 @@ final class CopySearch {
             offset = searchFile(offset, limit, send.getBornTimestamp(), record -> {
                 if (ids.contains(record.properties().getOrDefault("UNIQ_KEY", ""))) {
                     hasItsId.set(true);
-                    if (isCopy(record, send, parts.get(found.size()))) {
+                    if (record.bornHost().equals(bornHost) && isCopy(record, send, parts.get(found.size()))) {
                         found.add(record);
                     }
                 }
@@ -163,7 +166,6 @@ final class CopySearch {
                 ? record.storedTopic().equals(send.getTopic())
                 : record.topic().equals(send.getTopic()) && record.queueId() == send.getQueueId();
         return sameDestination
-                && record.bornHost().equals(send.getBornHostBytes())
                 && record.flag() == part.getFlag()
                 && record.body().equals(ByteBuffer.wrap(Objects.requireNonNullElse(part.getBody(), new byte[0])))
                 && hasPropertiesOf(record, send, part);

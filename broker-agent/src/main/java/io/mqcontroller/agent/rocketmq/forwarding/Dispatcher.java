@@ -243,7 +243,7 @@ public final class Dispatcher {
         };
         Call call = admission.newCall(new Call.Arrival(
                 kind, ClientPolicy.of(kind, request), ClientInternals.channelOf(task), request, task, entry));
-        lostAfter.ifPresent(call.attempts()::onRepeated);
+        lostAfter.ifPresent(tip -> call.attempts().onRepeated(tip, call.connection()));
         return call;
     }
 

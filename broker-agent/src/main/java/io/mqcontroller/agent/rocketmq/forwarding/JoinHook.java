@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.mqcontroller.agent.truncation.LogRecord;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -50,7 +51,9 @@ public final class JoinHook implements PutMessageHook {
         if (attempts == null || before == null) {
             return null;
         }
-        CopySearch.Result found = search.find(message, before);
+        ByteBuffer bornHost =
+                attempts.namedClient().map(MessageExt::socketAddress2ByteBuffer).orElseGet(message::getBornHostBytes);
+        CopySearch.Result found = search.find(message, bornHost, before);
         if (found.whole()) {
             attempts.onJoined(found.records().getLast().end());
             return resultOf(message, found.records());

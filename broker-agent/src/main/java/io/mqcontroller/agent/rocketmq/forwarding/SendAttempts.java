@@ -1,5 +1,8 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import io.mqcontroller.agent.rocketmq.peers.ForwardedConnection;
+import io.netty.channel.Channel;
+import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
@@ -12,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class SendAttempts {
     private final RemotingCommand send;
     private volatile @Nullable LogTip lostAfter;
+    private volatile Optional<InetSocketAddress> namedClient = Optional.empty();
     private volatile boolean servedHere;
     private volatile OptionalLong joinedEnd = OptionalLong.empty();
     private @Nullable BooleanSupplier unique;
@@ -22,9 +26,18 @@ public final class SendAttempts {
         this.send = send;
     }
 
-    /** Takes the tip that a forwarder has named in its {@link RepeatedSend}. */
-    void onRepeated(LogTip before) {
+    /** Takes the tip that a forwarder has named in its {@link RepeatedSend}, and the connection on which that has arrived. */
+    void onRepeated(LogTip before, Channel connection) {
         lostAfter = before;
+        namedClient = ForwardedConnection.clientBehindTwo(connection);
+    }
+
+    /**
+     * The client of a repetition that has passed the killed master's companion, and so has the companion's {@code bornHost}. A client
+     * that forges it can only have its own send joined to a copy with the same time, id and content.
+     */
+    Optional<InetSocketAddress> namedClient() {
+        return namedClient;
     }
 
     /** Set if a master got this very request, and did not say what became of it. */

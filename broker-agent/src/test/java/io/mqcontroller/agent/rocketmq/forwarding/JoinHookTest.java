@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.companion.ProxyHeader;
 import io.mqcontroller.agent.core.admission.ProducerTimeouts;
 import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
 import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
 import io.mqcontroller.agent.rocketmq.tables.UnstartedBroker;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.util.AttributeKey;
 import java.lang.reflect.Field;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -29,10 +31,12 @@ import org.apache.rocketmq.broker.transaction.TransactionMetrics;
 import org.apache.rocketmq.broker.transaction.queue.TransactionalMessageBridge;
 import org.apache.rocketmq.broker.transaction.queue.TransactionalMessageServiceImpl;
 import org.apache.rocketmq.common.TopicConfig;
+import org.apache.rocketmq.common.constant.HAProxyConstants;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.remoting.exception.RemotingCommandException;
+import org.apache.rocketmq.remoting.netty.AttributeKeys;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -173,6 +177,26 @@ class JoinHookTest extends RoutingFixture {
 
         clientPort = 3;
         assertEquals(ResponseCode.SYSTEM_ERROR, codeFor(repeated(stored)));
+    }
+
+    /** The forwarder repeats a send at the killed master's address until it learns of the next one. */
+    @ParameterizedTest
+    @CsvSource({"2, true", "4, false"})
+    void behindACompanionARepeatedSendJoinsOnlyTheCopyOfTheClientThatItNames(String namedPort, boolean joins)
+            throws Exception {
+        RemotingCommand stored = send();
+        acknowledged(stored);
+        long end = store.getMaxPhyOffset();
+
+        clientPort = 3;
+        client = newClient();
+        String peer = HAProxyConstants.PROXY_PROTOCOL_TLV_PREFIX + Integer.toHexString(ProxyHeader.PEER_TLV);
+        client.channel().attr(AttributeKey.<String>valueOf(peer)).set("unknown");
+        client.channel().attr(AttributeKeys.PROXY_PROTOCOL_ADDR).set("127.0.0.1");
+        client.channel().attr(AttributeKeys.PROXY_PROTOCOL_PORT).set(namedPort);
+
+        assertEquals(joins ? ResponseCode.SUCCESS : ResponseCode.SYSTEM_ERROR, codeFor(repeated(stored)));
+        assertEquals(end, store.getMaxPhyOffset());
     }
 
     @Test

@@ -29,7 +29,8 @@ class MessageBytesTest {
     /** Checks a message at offset 0 without a body, whose checksum is therefore 0. */
     private static boolean endsTorn(String properties) {
         int size = MessageBytes.IDENTITY_BYTES + 2 + Short.BYTES + properties.length();
-        ByteBuffer message = ByteBuffer.allocate(size)
+        byte[] message = new byte[size];
+        ByteBuffer.wrap(message)
                 .putInt(size)
                 .putInt(MessageDecoder.MESSAGE_MAGIC_CODE)
                 .position(MessageBytes.IDENTITY_BYTES)
@@ -37,6 +38,6 @@ class MessageBytesTest {
                 .put((byte) 't')
                 .putShort((short) properties.length())
                 .put(properties.getBytes(StandardCharsets.US_ASCII));
-        return new MessageBytes(message.array()).isTorn(0, true);
+        return new MessageBytes(message).isTorn(0, true);
     }
 }

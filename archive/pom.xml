@@ -47,7 +47,6 @@
                   <arg value="${daemon}/lib"/>
                   <arg value="${daemon}/dist"/>
                   <arg value="${project.basedir}/src/contents/uPlot.properties"/>
-                  <arg value="${project.basedir}/src/contents/asm.properties"/>
                 </exec>
               </target>
             </configuration>

@@ -18,8 +18,6 @@
 
   <dependencies>
     <dependency><groupId>io.mqcontroller</groupId><artifactId>mqcontroller-proto</artifactId></dependency>
-    <!-- Reads the class files of the broker's RocketMQ. -->
-    <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId></dependency>
 
     <!-- Apache's broker, for the package rocketmq only; the broker that runs brings its own. Without what they depend on, which
          would come into the versions of our own libraries. Netty and RocksDB are ours here: a few signatures name their
@@ -157,7 +155,6 @@
                   <include>com.google.protobuf:protobuf-java</include>
                   <include>commons-io:commons-io</include>
                   <include>org.apache.commons:commons-text</include>
-                  <include>org.ow2.asm:asm</include>
                 </includes>
               </artifactSet>
               <filters>
@@ -169,10 +166,6 @@
                   <artifact>com.google.protobuf:protobuf-java</artifact>
                   <includes><include>com/google/protobuf/**</include></includes>
                   <excludes><exclude>**/*.proto</exclude></excludes>
-                </filter>
-                <filter>
-                  <artifact>org.ow2.asm:asm</artifact>
-                  <includes><include>org/objectweb/asm/**</include></includes>
                 </filter>
                 <filter>
                   <artifact>commons-io:commons-io</artifact>
@@ -187,10 +180,6 @@
                 <relocation>
                   <pattern>com.google.protobuf</pattern>
                   <shadedPattern>io.mqcontroller.agent.protobuf</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>org.objectweb.asm</pattern>
-                  <shadedPattern>io.mqcontroller.agent.asm</shadedPattern>
                 </relocation>
                 <relocation>
                   <pattern>org.apache.commons.io</pattern>

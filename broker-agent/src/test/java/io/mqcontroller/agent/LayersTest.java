@@ -223,7 +223,7 @@ class LayersTest {
                 .resideInAPackage(ROOT + "linkage..")
                 .should()
                 .onlyDependOnClassesThat()
-                .resideInAnyPackage("java..", "org.jspecify..", "org.objectweb.asm..", ROOT + "linkage..")
+                .resideInAnyPackage("java..", "org.jspecify..", ROOT + "linkage..")
                 .check(CLASSES);
     }
 

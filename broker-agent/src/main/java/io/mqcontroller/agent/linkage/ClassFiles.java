@@ -3,7 +3,11 @@ package io.mqcontroller.agent.linkage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.lang.reflect.Method;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.FieldModel;
+import java.lang.classfile.MethodModel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,15 +15,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.FieldVisitor;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
 
 /** Reads the declarations of the classes that a class loader would load, and looks members up as the JVM does. */
 public final class ClassFiles {
+    private static final ClassFile PARSER =
+            ClassFile.of(ClassFile.DebugElementsOption.DROP_DEBUG, ClassFile.LineNumbersOption.DROP_LINE_NUMBERS);
+
     private final ClassLoader loader;
     private final Map<String, Optional<Declaration>> declarations = new HashMap<>();
     private final Map<String, List<Declaration>> hierarchies = new HashMap<>();
@@ -86,11 +87,14 @@ public final class ClassFiles {
     }
 
     Optional<Declaration> declaration(String type) {
-        return declarations.computeIfAbsent(
-                type, name -> isOfJdk(name) ? reflect(name) : bytes(name).map(ClassFiles::parse));
+        return declarations.computeIfAbsent(type, name -> model(name).map(ClassFiles::declarationOf));
     }
 
-    Optional<byte[]> bytes(String type) {
+    Optional<ClassModel> model(String type) {
+        return bytes(type).map(PARSER::parse);
+    }
+
+    private Optional<byte[]> bytes(String type) {
         try (InputStream in = loader.getResourceAsStream(type + ".class")) {
             return in == null ? Optional.empty() : Optional.of(in.readAllBytes());
         } catch (IOException e) {
@@ -102,51 +106,29 @@ public final class ClassFiles {
         return type.startsWith("java/") || type.startsWith("javax/") || type.startsWith("com/sun/management/");
     }
 
-    private static Declaration parse(byte[] bytes) {
-        ClassReader reader = new ClassReader(bytes);
-        String owner = reader.getClassName();
-        List<Member> members = new ArrayList<>();
-        reader.accept(
-                new ClassVisitor(Opcodes.ASM9) {
-                    @Override
-                    public FieldVisitor visitField(int access, String name, String type, String generic, Object value) {
-                        members.add(new Member(owner, name, type, access, Optional.ofNullable(value)));
-                        return null;
-                    }
-
-                    @Override
-                    public MethodVisitor visitMethod(
-                            int access, String name, String type, String generic, String[] thrown) {
-                        members.add(new Member(owner, name, type, access, Optional.empty()));
-                        return null;
-                    }
-                },
-                ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
-        List<String> supertypes = new ArrayList<>(List.of(reader.getSuperName()));
-        supertypes.addAll(List.of(reader.getInterfaces()));
-        return new Declaration(owner, reader.getAccess(), supertypes, members);
-    }
-
-    /** The class files of a newer JDK may have a format that the parser does not know. Only methods are ever inherited from them. */
-    private static Optional<Declaration> reflect(String name) {
-        Class<?> type;
-        try {
-            type = Class.forName(name.replace('/', '.'), false, ClassLoader.getPlatformClassLoader());
-        } catch (ClassNotFoundException missing) {
-            return Optional.empty();
-        }
+    private static Declaration declarationOf(ClassModel type) {
+        String owner = type.thisClass().asInternalName();
         List<String> supertypes = new ArrayList<>();
-        if (type.getSuperclass() != null) {
-            supertypes.add(Type.getInternalName(type.getSuperclass()));
-        }
-        for (Class<?> implemented : type.getInterfaces()) {
-            supertypes.add(Type.getInternalName(implemented));
-        }
+        type.superclass().ifPresent(parent -> supertypes.add(parent.asInternalName()));
+        type.interfaces().forEach(implemented -> supertypes.add(implemented.asInternalName()));
         List<Member> members = new ArrayList<>();
-        for (Method method : type.getDeclaredMethods()) {
+        for (FieldModel field : type.fields()) {
             members.add(new Member(
-                    name, method.getName(), Type.getMethodDescriptor(method), method.getModifiers(), Optional.empty()));
+                    owner,
+                    field.fieldName().stringValue(),
+                    field.fieldType().stringValue(),
+                    field.flags().flagsMask(),
+                    field.findAttribute(Attributes.constantValue())
+                            .map(value -> value.constant().constantValue())));
         }
-        return Optional.of(new Declaration(name, type.getModifiers(), supertypes, members));
+        for (MethodModel method : type.methods()) {
+            members.add(new Member(
+                    owner,
+                    method.methodName().stringValue(),
+                    method.methodType().stringValue(),
+                    method.flags().flagsMask(),
+                    Optional.empty()));
+        }
+        return new Declaration(owner, type.flags().flagsMask(), supertypes, members);
     }
 }

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.linkage;
 
 import io.mqcontroller.agent.linkage.ClassFiles.Declaration;
 import io.mqcontroller.agent.linkage.References.Use;
+import java.lang.classfile.ClassFile;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -12,7 +13,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import org.objectweb.asm.Opcodes;
 
 /**
  * Links a body of code against its libraries in advance. The JVM links a reference only when the code first runs, and never
@@ -62,7 +62,7 @@ public final class Linkage {
         while (!open.isEmpty()) {
             String type = open.pop();
             linkage.user = type;
-            References references = References.of(files.bytes(type).orElseThrow());
+            References references = References.of(files.model(type).orElseThrow());
             for (String used : references.types()) {
                 if (isLibrary.test(used)) {
                     linkage.checkType(used);
@@ -110,7 +110,7 @@ public final class Linkage {
         Optional<Declaration> found = files.declaration(type);
         if (found.isEmpty()) {
             report("class " + type.replace('/', '.') + " is missing");
-        } else if (!found.get().has(Opcodes.ACC_PUBLIC)) {
+        } else if (!found.get().has(ClassFile.ACC_PUBLIC)) {
             report("class " + type.replace('/', '.') + " is not public");
         }
     }
@@ -128,7 +128,7 @@ public final class Linkage {
             report(use, use.isStatic() ? "is not static" : "is static");
         } else if (isLibrary.test(found.get().owner()) && !isAccessible(found.get())) {
             report(use, "is not accessible");
-        } else if (found.get().isMethod() && owner.get().has(Opcodes.ACC_INTERFACE) != use.onInterface()) {
+        } else if (found.get().isMethod() && owner.get().has(ClassFile.ACC_INTERFACE) != use.onInterface()) {
             report(use, use.onInterface() ? "is not in an interface" : "is in an interface");
         }
     }
@@ -138,8 +138,8 @@ public final class Linkage {
     }
 
     private boolean isAccessible(Member member) {
-        return member.has(Opcodes.ACC_PUBLIC)
-                || (member.has(Opcodes.ACC_PROTECTED)
+        return member.has(ClassFile.ACC_PUBLIC)
+                || (member.has(ClassFile.ACC_PROTECTED)
                         && files.hierarchy(user).stream()
                                 .anyMatch(above -> above.name().equals(member.owner())));
     }
@@ -149,17 +149,17 @@ public final class Linkage {
         List<Declaration> libraries =
                 hierarchy.stream().filter(above -> isLibrary.test(above.name())).toList();
         for (Member method : own.members()) {
-            if (method.isMethod() && !method.name().startsWith("<") && !method.has(Opcodes.ACC_PRIVATE)) {
+            if (method.isMethod() && !method.name().startsWith("<") && !method.has(ClassFile.ACC_PRIVATE)) {
                 checkOverride(method, libraries);
             }
         }
         for (Declaration library : libraries) {
-            if (library.has(Opcodes.ACC_FINAL)) {
+            if (library.has(ClassFile.ACC_FINAL)) {
                 report("class " + Member.simpleName(library.name()) + " is final");
             }
             for (Member method : library.members()) {
-                if (method.has(Opcodes.ACC_ABSTRACT)
-                        && !own.has(Opcodes.ACC_ABSTRACT)
+                if (method.has(ClassFile.ACC_ABSTRACT)
+                        && !own.has(ClassFile.ACC_ABSTRACT)
                         && !isImplemented(method, hierarchy)) {
                     report(method + " is abstract, and " + Member.simpleName(own.name()) + " lacks it");
                 }
@@ -187,7 +187,7 @@ public final class Linkage {
                     + " would never be called");
         } else if (meant.isEmpty() && actual.isPresent()) {
             report(actual.get() + " would be overridden by accident in " + Member.simpleName(method.owner()));
-        } else if (actual.isPresent() && actual.get().has(Opcodes.ACC_FINAL)) {
+        } else if (actual.isPresent() && actual.get().has(ClassFile.ACC_FINAL)) {
             report(actual.get() + " is final");
         }
     }
@@ -195,7 +195,7 @@ public final class Linkage {
     private static boolean isImplemented(Member method, List<Declaration> hierarchy) {
         return hierarchy.stream()
                 .flatMap(type -> type.member(method.name(), method.descriptor()).stream())
-                .anyMatch(member -> !member.has(Opcodes.ACC_ABSTRACT));
+                .anyMatch(member -> !member.has(ClassFile.ACC_ABSTRACT));
     }
 
     /** A subtype no longer inherits from the library type, or the declaration is stale. */

@@ -1,10 +1,10 @@
 package io.mqcontroller.agent.linkage;
 
-import java.util.Arrays;
+import java.lang.classfile.ClassFile;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
 
 /**
  * Describes a field, method or constructor.
@@ -18,11 +18,11 @@ public record Member(String owner, String name, String descriptor, int access, O
     }
 
     public boolean isStatic() {
-        return has(Opcodes.ACC_STATIC);
+        return has(ClassFile.ACC_STATIC);
     }
 
     public boolean hasCode() {
-        return isMethod() && !has(Opcodes.ACC_ABSTRACT | Opcodes.ACC_NATIVE);
+        return isMethod() && !has(ClassFile.ACC_ABSTRACT | ClassFile.ACC_NATIVE);
     }
 
     /** Formats a method for lists, as in {@code Store.load(int)}. */
@@ -31,8 +31,8 @@ public record Member(String owner, String name, String descriptor, int access, O
     }
 
     private static String parametersOf(String descriptor) {
-        return Arrays.stream(Type.getArgumentTypes(descriptor))
-                .map(Member::simpleName)
+        return MethodTypeDesc.ofDescriptor(descriptor).parameterList().stream()
+                .map(ClassDesc::displayName)
                 .collect(Collectors.joining(", ", "(", ")"));
     }
 
@@ -42,27 +42,27 @@ public record Member(String owner, String name, String descriptor, int access, O
 
     /** Whether a class in another package can override it, were it not final. */
     boolean isInherited() {
-        return isMethod() && !name.startsWith("<") && !isStatic() && has(Opcodes.ACC_PUBLIC | Opcodes.ACC_PROTECTED);
+        return isMethod()
+                && !name.startsWith("<")
+                && !isStatic()
+                && has(ClassFile.ACC_PUBLIC | ClassFile.ACC_PROTECTED);
     }
 
     /** Formats a member for people, as in {@code method boolean Store.load(int)}. */
     public static String describe(String owner, String name, String descriptor) {
         if (!descriptor.startsWith("(")) {
-            return "field " + simpleName(Type.getType(descriptor)) + " " + simpleName(owner) + "." + name;
+            return "field " + ClassDesc.ofDescriptor(descriptor).displayName() + " " + simpleName(owner) + "." + name;
         }
         String parameters = parametersOf(descriptor);
         return name.equals("<init>")
                 ? "constructor " + simpleName(owner) + parameters
-                : "method " + simpleName(Type.getReturnType(descriptor)) + " " + simpleName(owner) + "." + name
-                        + parameters;
+                : "method "
+                        + MethodTypeDesc.ofDescriptor(descriptor).returnType().displayName() + " " + simpleName(owner)
+                        + "." + name + parameters;
     }
 
     public static String simpleName(String type) {
         return type.substring(type.lastIndexOf('/') + 1);
-    }
-
-    private static String simpleName(Type type) {
-        return simpleName(type.getClassName().replace('.', '/'));
     }
 
     @Override

@@ -4,16 +4,21 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.classfile.AccessFlags;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassFile.ConstantPoolSharingOption;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.FieldModel;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.MethodTransform;
+import java.lang.classfile.attribute.ConstantValueAttribute;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDesc;
+import java.lang.constant.MethodTypeDesc;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.FieldVisitor;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
 
 /** Serves the class files of the tests' RocketMQ, changed as a later release might change them. */
 final class DoctoredRelease extends ClassLoader {
@@ -35,58 +40,66 @@ final class DoctoredRelease extends ClassLoader {
         return this;
     }
 
+    /** Also drops the constants of the code. */
     DoctoredRelease withoutCode(String type) {
-        return rewrite(type, ClassReader.SKIP_CODE, UnaryOperator.identity());
+        return rewrite(
+                type,
+                ConstantPoolSharingOption.NEW_POOL,
+                ClassTransform.transformingMethods(MethodTransform.dropping(CodeModel.class::isInstance)));
     }
 
     DoctoredRelease without(String type, String member) {
-        return rewrite(type, 0, next -> new ClassVisitor(Opcodes.ASM9, next) {
-            @Override
-            public FieldVisitor visitField(int access, String name, String descriptor, String generic, Object value) {
-                return name.equals(member) ? null : super.visitField(access, name, descriptor, generic, value);
-            }
-
-            @Override
-            public MethodVisitor visitMethod(
-                    int access, String name, String descriptor, String generic, String[] thrown) {
-                return name.equals(member) ? null : super.visitMethod(access, name, descriptor, generic, thrown);
-            }
-        });
+        return rewrite(type, ClassTransform.dropping(element -> switch (element) {
+            case FieldModel field -> field.fieldName().equalsString(member);
+            case MethodModel method -> method.methodName().equalsString(member);
+            default -> false;
+        }));
     }
 
-    DoctoredRelease withAccess(String type, String method, int newAccess) {
-        return rewrite(type, 0, next -> new ClassVisitor(Opcodes.ASM9, next) {
-            @Override
-            public MethodVisitor visitMethod(
-                    int access, String name, String descriptor, String generic, String[] thrown) {
-                return super.visitMethod(name.equals(method) ? newAccess : access, name, descriptor, generic, thrown);
+    DoctoredRelease withAccess(String type, String name, int newAccess) {
+        return rewrite(type, (builder, element) -> {
+            if (element instanceof MethodModel method && method.methodName().equalsString(name)) {
+                builder.withMethod(
+                        method.methodName(),
+                        method.methodType(),
+                        newAccess,
+                        copy -> method.elementStream()
+                                .filter(part -> !(part instanceof AccessFlags))
+                                .filter(part -> !(part instanceof CodeModel) || (newAccess & ClassFile.ACC_STATIC) == 0)
+                                .forEach(copy));
+            } else {
+                builder.with(element);
             }
         });
     }
 
     /** @param constant null: none */
-    DoctoredRelease with(String type, int access, String member, String descriptor, Object constant) {
-        return rewrite(type, 0, next -> new ClassVisitor(Opcodes.ASM9, next) {
-            @Override
-            public void visitEnd() {
-                if (descriptor.startsWith("(")) {
-                    visitMethod(access, member, descriptor, null, null).visitEnd();
-                } else {
-                    visitField(access, member, descriptor, null, constant).visitEnd();
-                }
-                super.visitEnd();
+    DoctoredRelease with(String type, int access, String member, String descriptor, ConstantDesc constant) {
+        return rewrite(type, ClassTransform.endHandler(builder -> {
+            if (descriptor.startsWith("(")) {
+                builder.withMethod(member, MethodTypeDesc.ofDescriptor(descriptor), access, _ -> {});
+            } else {
+                builder.withField(member, ClassDesc.ofDescriptor(descriptor), field -> {
+                    field.withFlags(access);
+                    if (constant != null) {
+                        field.with(ConstantValueAttribute.of(constant));
+                    }
+                });
             }
-        });
+        }));
     }
 
-    private DoctoredRelease rewrite(String type, int options, UnaryOperator<ClassVisitor> change) {
-        ClassWriter writer = new ClassWriter(0);
+    private DoctoredRelease rewrite(String type, ClassTransform change) {
+        return rewrite(type, ConstantPoolSharingOption.SHARED_POOL, change);
+    }
+
+    private DoctoredRelease rewrite(String type, ConstantPoolSharingOption pool, ClassTransform change) {
+        ClassFile files = ClassFile.of(pool);
         try (InputStream in = getResourceAsStream(fileOf(type))) {
-            new ClassReader(in).accept(change.apply(writer), options);
+            changed.put(fileOf(type), Optional.of(files.transformClass(files.parse(in.readAllBytes()), change)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        changed.put(fileOf(type), Optional.of(writer.toByteArray()));
         return this;
     }
 

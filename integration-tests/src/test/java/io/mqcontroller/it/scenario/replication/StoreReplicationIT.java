@@ -96,7 +96,7 @@ class StoreReplicationIT {
         String testing = Arrays.stream(own.split(":"))
                 .filter(
                         jar -> jar.matches(
-                                ".*/(junit|opentest4j|apiguardian|jspecify|awaitility|hamcrest|commons-text|protobuf-java|asm)[^/]*\\.jar"))
+                                ".*/(junit|opentest4j|apiguardian|jspecify|awaitility|hamcrest|commons-text|protobuf-java)[^/]*\\.jar"))
                 .collect(Collectors.joining(":"));
         return String.join(
                 ":",

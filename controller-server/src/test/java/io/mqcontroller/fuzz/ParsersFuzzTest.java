@@ -7,8 +7,8 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.mqcontroller.proto.config.ConfigFile;
 import io.mqcontroller.proto.controller.ClientFrame;
-import io.mqcontroller.proto.frame.FrameDecoder;
 import io.mqcontroller.proto.frame.FrameException;
+import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.proto.frame.PayloadReader;
 import io.mqcontroller.raft.transport.HostPort;
 import io.mqcontroller.wire.MalformedFrameException;
@@ -42,7 +42,7 @@ class ParsersFuzzTest {
     @FuzzTest(maxDuration = "30m")
     void framesOfAgents(byte[] received) {
         ByteBuf in = Unpooled.wrappedBuffer(received);
-        PayloadReader reader = new PayloadReader(FrameDecoder.CLIENT_PREFACE, FrameDecoder.MAX_FIRST_PAYLOAD_BYTES);
+        PayloadReader reader = new PayloadReader(FrameFormat.CLIENT_PREFACE, FrameFormat.MAX_FIRST_PAYLOAD_BYTES);
         try {
             for (ByteBuf payload = reader.read(in); payload != null; payload = reader.read(in)) {
                 ClientFrame frame = ClientFrame.parseFrom(payload.nioBuffer());

@@ -9,12 +9,13 @@ import io.mqcontroller.proto.controller.ProofRequest;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.ServerHello;
 import io.mqcontroller.proto.controller.StatusCode;
+import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.proto.frame.SecretProof;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Iterator;
@@ -27,6 +28,9 @@ import java.util.concurrent.BlockingQueue;
  * reading never holds up the agent. A host's name is resolved anew for each connection.
  */
 public final class ControllerConnection implements AutoCloseable {
+    /** What a controller says of one group is far shorter. */
+    private static final int MAX_PAYLOAD_BYTES = 4 << 20;
+
     private static final int CONNECT_TIMEOUT_MS = 1_000;
     /** Longer than the agent ever waits for a greeting: it decides. */
     private static final int HELLO_TIMEOUT_MS = 10_000;
@@ -54,7 +58,7 @@ public final class ControllerConnection implements AutoCloseable {
     private volatile Socket socket = new Socket();
     private volatile boolean closed;
     /** Set before the writing thread starts. */
-    private DataOutputStream toController;
+    private OutputStream toController;
 
     public ControllerConnection(String address, ControllerAccess access, ClientFrame hello, Listener listener) {
         this.address = address;
@@ -88,7 +92,7 @@ public final class ControllerConnection implements AutoCloseable {
         try {
             DataInputStream in = connect();
             while (!closed) {
-                listener.received(ServerFrame.parseFrom(Frames.read(in)));
+                listener.received(ServerFrame.parseFrom(FrameFormat.read(in, MAX_PAYLOAD_BYTES)));
             }
         } catch (IOException | RuntimeException e) {
             if (!closed) {
@@ -125,13 +129,13 @@ public final class ControllerConnection implements AutoCloseable {
         socket.setKeepAlive(true);
         socket.setSoTimeout(HELLO_TIMEOUT_MS);
         Socket stream = encrypted();
-        DataOutputStream out = new DataOutputStream(new BufferedOutputStream(stream.getOutputStream()));
-        Frames.writePreface(out);
-        Frames.write(out, hello);
+        OutputStream out = new BufferedOutputStream(stream.getOutputStream());
+        out.write(FrameFormat.preface(FrameFormat.CLIENT_PREFACE));
+        out.write(FrameFormat.frame(hello));
         out.flush();
         DataInputStream in = new DataInputStream(new BufferedInputStream(stream.getInputStream()));
-        Frames.readPreface(in);
-        ServerFrame answer = ServerFrame.parseFrom(Frames.read(in));
+        FrameFormat.readPreface(in, FrameFormat.CLIENT_PREFACE);
+        ServerFrame answer = ServerFrame.parseFrom(FrameFormat.read(in, MAX_PAYLOAD_BYTES));
         if (!answer.hasHello() || answer.getStatus().getCode() != StatusCode.OK) {
             throw new IOException("rejected the hello: " + answer.getStatus().getCode() + " "
                     + answer.getStatus().getMessage());
@@ -160,28 +164,24 @@ public final class ControllerConnection implements AutoCloseable {
     }
 
     /** Answers the challenge of a controller that knows users, if this broker is one. */
-    private void prove(ServerHello by, DataOutputStream out) throws IOException {
+    private void prove(ServerHello by, OutputStream out) throws IOException {
         if (access.user().isPresent() && !by.getChallenge().isEmpty()) {
             ControllerAccess.User user = access.user().get();
             ByteString proof = SecretProof.ofClient(
                     user.secret(), user.name(), by.getControllerCluster(), by.getNodeId(), by.getChallenge());
-            Frames.write(
-                    out,
-                    ClientFrame.newBuilder()
-                            .setRequestId(PROOF)
-                            .setProof(ProofRequest.newBuilder()
-                                    .setName(user.name())
-                                    .setProof(proof))
-                            .build());
+            out.write(FrameFormat.frame(ClientFrame.newBuilder()
+                    .setRequestId(PROOF)
+                    .setProof(ProofRequest.newBuilder().setName(user.name()).setProof(proof))
+                    .build()));
             out.flush();
         }
     }
 
     private void runWriter() {
         try {
-            DataOutputStream out = toController;
+            OutputStream out = toController;
             while (!closed) {
-                Frames.write(out, toSend.take());
+                out.write(FrameFormat.frame(toSend.take()));
                 if (toSend.isEmpty()) {
                     out.flush();
                 }

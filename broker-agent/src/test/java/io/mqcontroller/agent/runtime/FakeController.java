@@ -18,6 +18,7 @@ import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.ServerHello;
 import io.mqcontroller.proto.controller.Status;
 import io.mqcontroller.proto.controller.StatusCode;
+import io.mqcontroller.proto.frame.FrameFormat;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -127,7 +128,8 @@ public final class FakeController implements AutoCloseable {
         masterEpoch = epoch;
         DataOutputStream out = newest;
         synchronized (out) {
-            Frames.write(out, ServerFrame.newBuilder().setChanged(view()).build());
+            out.write(FrameFormat.frame(
+                    ServerFrame.newBuilder().setChanged(view()).build()));
         }
     }
 
@@ -163,15 +165,15 @@ public final class FakeController implements AutoCloseable {
         try (connection) {
             DataInputStream in = new DataInputStream(connection.getInputStream());
             DataOutputStream out = new DataOutputStream(connection.getOutputStream());
-            Frames.readPreface(in);
-            Frames.writePreface(out);
+            FrameFormat.readPreface(in, FrameFormat.CLIENT_PREFACE);
+            out.writeInt(FrameFormat.CLIENT_PREFACE);
             newest = out;
             while (true) {
-                ClientFrame frame = ClientFrame.parseFrom(Frames.read(in));
+                ClientFrame frame = ClientFrame.parseFrom(FrameFormat.read(in, FrameFormat.MAX_PAYLOAD_BYTES));
                 if (answers && (listsMembers || !frame.hasCluster())) {
                     ServerFrame answer = answer(frame);
                     synchronized (out) {
-                        Frames.write(out, answer);
+                        out.write(FrameFormat.frame(answer));
                     }
                 }
             }

@@ -19,7 +19,7 @@ import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.proto.controller.TruncationRequest;
 import io.mqcontroller.proto.controller.TruncationResponse;
-import io.mqcontroller.proto.frame.FrameDecoder;
+import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.proto.frame.FrameWriter;
 import io.mqcontroller.proto.frame.SecretProof;
 import io.mqcontroller.raft.core.NodeId;
@@ -97,7 +97,7 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
     @Override
     public void onOpened(ServedConnection<ClientFrame> opened) {
         connection = opened;
-        connection.write(allocator -> FrameWriter.preface(allocator, FrameDecoder.CLIENT_PREFACE));
+        connection.write(allocator -> FrameWriter.preface(allocator, FrameFormat.CLIENT_PREFACE));
     }
 
     @Override
@@ -313,12 +313,12 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
             addTrustedRanges(answer.getHeartbeatBuilder());
         }
         ServerFrame written = addressed(frame, answer);
-        if (written.getSerializedSize() > FrameDecoder.MAX_PAYLOAD_BYTES) {
+        if (written.getSerializedSize() > FrameFormat.MAX_PAYLOAD_BYTES) {
             written = addressed(
                     frame,
                     Replies.failed(
                             StatusCode.PRECONDITION_FAILED,
-                            ServedConnection.tooLong(written.getSerializedSize(), FrameDecoder.MAX_PAYLOAD_BYTES)));
+                            ServedConnection.tooLong(written.getSerializedSize(), FrameFormat.MAX_PAYLOAD_BYTES)));
         }
         redirected |= written.getStatus().getCode() == StatusCode.NOT_LEADER;
         observer.onRequest(frame.getKindCase(), written.getStatus().getCode(), System.nanoTime() - startedNanos);

@@ -2,8 +2,8 @@ package io.mqcontroller.server.agents;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.mqcontroller.proto.controller.ClientFrame;
-import io.mqcontroller.proto.frame.FrameDecoder;
 import io.mqcontroller.proto.frame.FrameException;
+import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.proto.frame.PayloadReader;
 import io.mqcontroller.server.port.FrameParser;
 import io.mqcontroller.wire.CloseReason;
@@ -25,7 +25,7 @@ final class AgentFrameParser implements FrameParser<ClientFrame> {
     AgentFrameParser(int maxFrameBytes, BooleanSupplier expectsResponses) {
         this.maxFrameBytes = maxFrameBytes;
         this.expectsResponses = expectsResponses;
-        payloads = new PayloadReader(FrameDecoder.CLIENT_PREFACE, Math.max(maxFrameBytes, MAX_RESPONSE_BYTES));
+        payloads = new PayloadReader(FrameFormat.CLIENT_PREFACE, Math.max(maxFrameBytes, MAX_RESPONSE_BYTES));
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.mqcontroller.server.agents;
 
-import io.mqcontroller.proto.frame.FrameDecoder;
+import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.server.port.ConnectionSettings;
 
 /**
@@ -12,7 +12,7 @@ import io.mqcontroller.server.port.ConnectionSettings;
  */
 public record AgentSettings(ConnectionSettings connection, int maxFrameBytes, int maxSlaves) {
     public static final AgentSettings DEFAULT = new AgentSettings(
-            new ConnectionSettings(5_000, 120_000, 10_000, 64), FrameDecoder.MAX_FIRST_PAYLOAD_BYTES, 256);
+            new ConnectionSettings(5_000, 120_000, 10_000, 64), FrameFormat.MAX_FIRST_PAYLOAD_BYTES, 256);
 
     public AgentSettings {
         if (maxFrameBytes < 1 || maxSlaves < 0) {

@@ -1,6 +1,6 @@
 package io.mqcontroller.server.port;
 
-import io.mqcontroller.proto.frame.FrameDecoder;
+import io.mqcontroller.proto.frame.FrameFormat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.nio.charset.StandardCharsets;
@@ -76,10 +76,10 @@ final class FirstBytes {
 
     private static Kind kindOfPrefix(ByteBuf bytes) {
         if (startsWith(bytes, PEER_NAME, PEER_NAME.length)) {
-            return bytes.getInt(bytes.readerIndex()) == FrameDecoder.PEER_PREFACE ? Kind.PEER : Kind.OTHER_PEER_VERSION;
+            return bytes.getInt(bytes.readerIndex()) == FrameFormat.PEER_PREFACE ? Kind.PEER : Kind.OTHER_PEER_VERSION;
         }
         if (startsWith(bytes, AGENT_NAME, AGENT_NAME.length)) {
-            return bytes.getInt(bytes.readerIndex()) == FrameDecoder.CLIENT_PREFACE
+            return bytes.getInt(bytes.readerIndex()) == FrameFormat.CLIENT_PREFACE
                     ? Kind.AGENT
                     : Kind.OTHER_AGENT_VERSION;
         }

@@ -10,6 +10,7 @@ import io.mqcontroller.proto.controller.ProofRequest;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.ServerHello;
 import io.mqcontroller.proto.controller.StatusCode;
+import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.proto.frame.SecretProof;
 import io.mqcontroller.wire.tls.ToolTls;
 import java.io.BufferedInputStream;
@@ -23,12 +24,10 @@ import java.net.NoRouteToHostException;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.UnknownHostException;
-import java.nio.ByteBuffer;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -37,9 +36,6 @@ import javax.net.ssl.SSLSocketFactory;
 
 /** A blocking connection of the operator's tool to one controller. Not thread safe. */
 public final class ToolConnection implements AutoCloseable {
-    private static final int PREFACE = 0x4D51_4101;
-    private static final int HEAD_BYTES = 8;
-    private static final int MAX_PAYLOAD_BYTES = 16 << 20;
     private static final int PROTOCOL_VERSION = 1;
 
     private final Socket socket;
@@ -153,8 +149,7 @@ public final class ToolConnection implements AutoCloseable {
     }
 
     private void greet(String version, Login login, int timeoutMs) throws IOException {
-        socket.getOutputStream()
-                .write(ByteBuffer.allocate(Integer.BYTES).putInt(PREFACE).array());
+        socket.getOutputStream().write(FrameFormat.preface(FrameFormat.CLIENT_PREFACE));
         ServerFrame answer = call(
                 ClientFrame.newBuilder()
                         .setHello(ClientHello.newBuilder()
@@ -195,43 +190,18 @@ public final class ToolConnection implements AutoCloseable {
     /** Sends a request, and waits for its answer. */
     public ServerFrame call(ClientFrame.Builder request, int timeoutMs) throws IOException {
         long id = ++lastRequestId;
-        byte[] payload = request.setRequestId(id).build().toByteArray();
         socket.setSoTimeout(timeoutMs);
         socket.getOutputStream()
-                .write(ByteBuffer.allocate(HEAD_BYTES + payload.length)
-                        .putInt(payload.length)
-                        .putInt(checksumOf(payload))
-                        .put(payload)
-                        .array());
-        if (lastRequestId == 1 && in.readInt() != PREFACE) {
-            throw new IOException("the peer is not an mqcontroller, or is too old for mqctl");
+                .write(FrameFormat.frame(request.setRequestId(id).build()));
+        if (lastRequestId == 1) {
+            FrameFormat.readPreface(in, FrameFormat.CLIENT_PREFACE);
         }
         while (true) {
-            ServerFrame frame = ServerFrame.parseFrom(readPayload());
+            ServerFrame frame = ServerFrame.parseFrom(FrameFormat.read(in, FrameFormat.MAX_PAYLOAD_BYTES));
             if (frame.getRequestId() == id) {
                 return frame;
             }
         }
-    }
-
-    private byte[] readPayload() throws IOException {
-        int length = in.readInt();
-        int checksum = in.readInt();
-        if (length < 1 || length > MAX_PAYLOAD_BYTES) {
-            throw new IOException("invalid response length: " + length + " bytes");
-        }
-        byte[] payload = new byte[length];
-        in.readFully(payload);
-        if (checksumOf(payload) != checksum) {
-            throw new IOException("the response has a wrong checksum");
-        }
-        return payload;
-    }
-
-    private static int checksumOf(byte[] payload) {
-        CRC32C crc = new CRC32C();
-        crc.update(payload, 0, payload.length);
-        return (int) crc.getValue();
     }
 
     @Override

@@ -12,7 +12,7 @@ import io.mqcontroller.proto.controller.ClientHello;
 import io.mqcontroller.proto.controller.NodeKind;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
-import io.mqcontroller.proto.frame.FrameDecoder;
+import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.proto.frame.FrameWriter;
 import io.mqcontroller.raft.core.Configuration;
 import io.mqcontroller.raft.core.LogPosition;
@@ -180,7 +180,7 @@ final class AgentChannel {
     }
 
     void preface() {
-        send(FrameWriter.preface(UnpooledByteBufAllocator.DEFAULT, FrameDecoder.CLIENT_PREFACE));
+        send(FrameWriter.preface(UnpooledByteBufAllocator.DEFAULT, FrameFormat.CLIENT_PREFACE));
     }
 
     boolean send(ByteBuf bytes) {
@@ -216,7 +216,7 @@ final class AgentChannel {
             part.release();
         }
         if (!prefaced && received.readableBytes() >= 4) {
-            assertEquals(FrameDecoder.CLIENT_PREFACE, received.readInt());
+            assertEquals(FrameFormat.CLIENT_PREFACE, received.readInt());
             prefaced = true;
         }
         if (received.readableBytes() < 8) {

@@ -50,7 +50,7 @@ import io.mqcontroller.proto.controller.StartingBroker;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.proto.controller.SwitchOverRequest;
 import io.mqcontroller.proto.controller.UnfitCode;
-import io.mqcontroller.proto.frame.FrameDecoder;
+import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.proto.frame.FrameWriter;
 import io.mqcontroller.raft.core.Configuration;
 import io.mqcontroller.raft.core.NodeId;
@@ -714,6 +714,6 @@ class AgentConnectionTest {
             agent.channel.finishAndReleaseAll();
         }
         sound.release();
-        assertEquals(FrameDecoder.CLIENT_PREFACE, 0x4D51_4101);
+        assertEquals(FrameFormat.CLIENT_PREFACE, 0x4D51_4101);
     }
 }

@@ -6,6 +6,7 @@ import io.mqcontroller.proto.controller.GroupView;
 import io.mqcontroller.proto.controller.NodeKind;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.frame.FrameDecoder;
+import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.proto.frame.FrameWriter;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
@@ -39,7 +40,7 @@ final class AgentClient implements AutoCloseable {
                     @Override
                     protected void initChannel(Channel channel) {
                         channel.pipeline()
-                                .addLast(new FrameDecoder(FrameDecoder.CLIENT_PREFACE))
+                                .addLast(new FrameDecoder(FrameFormat.CLIENT_PREFACE))
                                 .addLast(new Receiver());
                     }
                 })
@@ -49,7 +50,7 @@ final class AgentClient implements AutoCloseable {
             throw new IOException(connected.cause());
         }
         channel = connected.channel();
-        channel.write(FrameWriter.preface(channel.alloc(), FrameDecoder.CLIENT_PREFACE));
+        channel.write(FrameWriter.preface(channel.alloc(), FrameFormat.CLIENT_PREFACE));
     }
 
     /** Dials, and says hello. */

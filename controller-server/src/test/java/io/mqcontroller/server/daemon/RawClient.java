@@ -10,7 +10,7 @@ import io.mqcontroller.proto.controller.NodeKind;
 import io.mqcontroller.proto.controller.ProofRequest;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
-import io.mqcontroller.proto.frame.FrameDecoder;
+import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.proto.frame.SecretProof;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -37,7 +37,7 @@ final class RawClient implements AutoCloseable {
     /** A connection of an agent or a tool, after its hello. */
     static RawClient greet(int port, NodeKind kind) throws IOException {
         RawClient client = new RawClient(port);
-        client.writeInt(FrameDecoder.CLIENT_PREFACE);
+        client.writeInt(FrameFormat.CLIENT_PREFACE);
         client.send(ClientFrame.newBuilder()
                 .setHello(ClientHello.newBuilder().setProtocolVersion(1).setKind(kind)));
         client.in.readInt();

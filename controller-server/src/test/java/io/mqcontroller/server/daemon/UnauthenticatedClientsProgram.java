@@ -18,7 +18,7 @@ import io.mqcontroller.proto.controller.OperatorRequest;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StateHashRequest;
 import io.mqcontroller.proto.controller.StatusCode;
-import io.mqcontroller.proto.frame.FrameDecoder;
+import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.proto.raft.Hello;
 import io.mqcontroller.proto.raft.HelloReply;
 import io.mqcontroller.proto.raft.PeerFrame;
@@ -152,7 +152,7 @@ final class UnauthenticatedClientsProgram {
     private void asPeer(int node) throws IOException {
         for (Message frame : messages.ofEachKind(PeerFrame.getDefaultInstance())) {
             try (RawClient peer = new RawClient(daemons.ports.get(node))) {
-                peer.writeInt(FrameDecoder.PEER_PREFACE);
+                peer.writeInt(FrameFormat.PEER_PREFACE);
                 Hello.Builder hello = ((Hello) messages.fill(Hello.newBuilder()))
                         .toBuilder()
                                 .setProtocolVersion(1)
@@ -278,7 +278,7 @@ final class UnauthenticatedClientsProgram {
 
     private void withUnfinishedFrames(int port) throws IOException {
         byte[] unfinished = ByteBuffer.allocate(60_000)
-                .putInt(FrameDecoder.PEER_PREFACE)
+                .putInt(FrameFormat.PEER_PREFACE)
                 .putInt(65_000)
                 .array();
         flood(port, FLOOD_CONNECTIONS, unfinished);

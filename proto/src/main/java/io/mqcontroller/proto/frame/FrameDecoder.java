@@ -4,7 +4,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.util.List;
-import java.util.zip.CRC32C;
 
 /**
  * Cuts a connection into frames; hands on each payload as a {@link ByteBuf} that the next handler releases.
@@ -14,42 +13,28 @@ import java.util.zip.CRC32C;
  * after it is thrown away.
  */
 public final class FrameDecoder extends ByteToMessageDecoder implements InputBuffer {
-    /** Of connections between controllers: "MQC" and version 1. */
-    public static final int PEER_PREFACE = 0x4D51_4301;
-
-    /** Of connections from agents and tools: "MQA" and version 1. */
-    public static final int CLIENT_PREFACE = 0x4D51_4101;
-
-    /** Longest payload. */
-    public static final int MAX_PAYLOAD_BYTES = 16 << 20;
-
-    /** Longest payload of the first frame: a connection that has not shown yet that it speaks the protocol gets little memory. */
-    public static final int MAX_FIRST_PAYLOAD_BYTES = 64 << 10;
-
-    static final int HEAD_BYTES = 8;
-
     private final PayloadReader payloads;
     private boolean failed;
     private long framesRead;
 
     /** @param expectedPreface that the connection must begin with, in either direction */
     public FrameDecoder(int expectedPreface) {
-        this(expectedPreface, MAX_PAYLOAD_BYTES);
+        this(expectedPreface, FrameFormat.MAX_PAYLOAD_BYTES);
     }
 
     /**
      * Takes only frames up to a length of the caller's choice.
      *
      * @param expectedPreface that the connection must begin with, in either direction
-     * @param maxPayloadBytes of a frame after the first; at most {@link #MAX_PAYLOAD_BYTES}
+     * @param maxPayloadBytes of a frame after the first; at most {@link FrameFormat#MAX_PAYLOAD_BYTES}
      */
     public FrameDecoder(int expectedPreface, int maxPayloadBytes) {
         payloads = new PayloadReader(expectedPreface, maxPayloadBytes);
     }
 
-    /** A decoder that takes only frames up to {@link #MAX_FIRST_PAYLOAD_BYTES} until the connection is {@link Admitted}. */
+    /** A decoder that takes only frames up to {@link FrameFormat#MAX_FIRST_PAYLOAD_BYTES} until the connection is {@link Admitted}. */
     public static FrameDecoder limitedUntilAdmitted(int expectedPreface) {
-        return new FrameDecoder(expectedPreface, MAX_FIRST_PAYLOAD_BYTES);
+        return new FrameDecoder(expectedPreface, FrameFormat.MAX_FIRST_PAYLOAD_BYTES);
     }
 
     @Override
@@ -88,11 +73,5 @@ public final class FrameDecoder extends ByteToMessageDecoder implements InputBuf
     @Override
     public long framesRead() {
         return framesRead;
-    }
-
-    static int checksumOf(ByteBuf buffer, int index, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(buffer.nioBuffer(index, length));
-        return (int) crc.getValue();
     }
 }

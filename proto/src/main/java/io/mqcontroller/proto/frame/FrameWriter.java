@@ -19,17 +19,17 @@ public final class FrameWriter {
     /**
      * A frame with {@code message} as its payload, written straight into one buffer, which the caller releases.
      *
-     * @throws IllegalArgumentException if the message is empty or longer than {@link FrameDecoder#MAX_PAYLOAD_BYTES}
+     * @throws IllegalArgumentException if the message is empty or longer than {@link FrameFormat#MAX_PAYLOAD_BYTES}
      */
     public static ByteBuf frame(ByteBufAllocator allocator, MessageLite message) {
         int length = message.getSerializedSize();
-        if (length < 1 || length > FrameDecoder.MAX_PAYLOAD_BYTES) {
+        if (length < 1 || length > FrameFormat.MAX_PAYLOAD_BYTES) {
             throw new IllegalArgumentException(
-                    "a payload has 1 to " + FrameDecoder.MAX_PAYLOAD_BYTES + " bytes, this one has " + length);
+                    "a payload has 1 to " + FrameFormat.MAX_PAYLOAD_BYTES + " bytes, this one has " + length);
         }
-        ByteBuf frame = allocator.buffer(FrameDecoder.HEAD_BYTES + length);
-        frame.writerIndex(FrameDecoder.HEAD_BYTES + length);
-        CodedOutputStream out = CodedOutputStream.newInstance(frame.nioBuffer(FrameDecoder.HEAD_BYTES, length));
+        ByteBuf frame = allocator.buffer(FrameFormat.HEAD_BYTES + length);
+        frame.writerIndex(FrameFormat.HEAD_BYTES + length);
+        CodedOutputStream out = CodedOutputStream.newInstance(frame.nioBuffer(FrameFormat.HEAD_BYTES, length));
         try {
             message.writeTo(out);
             out.flush();
@@ -38,7 +38,7 @@ public final class FrameWriter {
             throw new UncheckedIOException("a buffer of the message's own size was too small for it", impossible);
         }
         frame.setInt(0, length);
-        frame.setInt(Integer.BYTES, FrameDecoder.checksumOf(frame, FrameDecoder.HEAD_BYTES, length));
+        frame.setInt(Integer.BYTES, FrameFormat.checksumOf(frame.nioBuffer(FrameFormat.HEAD_BYTES, length)));
         return frame;
     }
 }

@@ -14,15 +14,15 @@ public final class PayloadReader {
 
     /**
      * @param expectedPreface that the connection must begin with, in either direction
-     * @param maxPayloadBytes of a frame after the first; at most {@link FrameDecoder#MAX_PAYLOAD_BYTES}
+     * @param maxPayloadBytes of a frame after the first; at most {@link FrameFormat#MAX_PAYLOAD_BYTES}
      */
     public PayloadReader(int expectedPreface, int maxPayloadBytes) {
         this.expectedPreface = expectedPreface;
-        this.maxPayloadBytes = Math.min(maxPayloadBytes, FrameDecoder.MAX_PAYLOAD_BYTES);
+        this.maxPayloadBytes = Math.min(maxPayloadBytes, FrameFormat.MAX_PAYLOAD_BYTES);
     }
 
     void allowLongestFrames() {
-        maxPayloadBytes = FrameDecoder.MAX_PAYLOAD_BYTES;
+        maxPayloadBytes = FrameFormat.MAX_PAYLOAD_BYTES;
     }
 
     /**
@@ -31,38 +31,27 @@ public final class PayloadReader {
      * @return null while bytes are missing; else a slice of {@code in}, which is not retained
      * @throws FrameException if this is not a frame
      */
-    public ByteBuf read(ByteBuf in) {
-        if (!prefaceRead && !readPreface(in) || in.readableBytes() < FrameDecoder.HEAD_BYTES) {
+    public ByteBuf read(ByteBuf in) throws FrameException {
+        if (!prefaceRead && !readPreface(in) || in.readableBytes() < FrameFormat.HEAD_BYTES) {
             return null;
         }
         int length = in.getInt(in.readerIndex());
-        int limit = firstFrameRead ? maxPayloadBytes : FrameDecoder.MAX_FIRST_PAYLOAD_BYTES;
-        if (length < 1 || length > limit) {
-            throw new FrameException("a payload has 1 to " + limit + " bytes here, this one claims " + length);
-        }
-        if (in.readableBytes() < FrameDecoder.HEAD_BYTES + length) {
+        FrameFormat.checkLength(length, firstFrameRead ? maxPayloadBytes : FrameFormat.MAX_FIRST_PAYLOAD_BYTES);
+        if (in.readableBytes() < FrameFormat.HEAD_BYTES + length) {
             return null;
         }
         int expected = in.getInt(in.readerIndex() + Integer.BYTES);
-        int found = FrameDecoder.checksumOf(in, in.readerIndex() + FrameDecoder.HEAD_BYTES, length);
-        if (expected != found) {
-            throw new FrameException(String.format(
-                    "a frame of %d bytes has checksum %08x, its head says %08x", length, found, expected));
-        }
-        in.skipBytes(FrameDecoder.HEAD_BYTES);
+        FrameFormat.checkPayload(in.nioBuffer(in.readerIndex() + FrameFormat.HEAD_BYTES, length), expected);
+        in.skipBytes(FrameFormat.HEAD_BYTES);
         firstFrameRead = true;
         return in.readSlice(length);
     }
 
-    private boolean readPreface(ByteBuf in) {
+    private boolean readPreface(ByteBuf in) throws FrameException {
         if (in.readableBytes() < Integer.BYTES) {
             return false;
         }
-        int preface = in.readInt();
-        if (preface != expectedPreface) {
-            throw new FrameException(
-                    String.format("a connection begins with %08x, this one began with %08x", expectedPreface, preface));
-        }
+        FrameFormat.checkPreface(in.readInt(), expectedPreface);
         prefaceRead = true;
         return true;
     }

@@ -5,6 +5,7 @@
  * length of the payload (4 bytes, big-endian), CRC32C of the payload (4 bytes), payload. RocketMQ's remoting, HTTP and TLS
  * begin otherwise: read as the length of a remoting frame the four bytes are far beyond its limit.
  *
- * <p>Runs on Netty's event loops, one instance a connection. Imports protobuf and Netty.
+ * <p>{@link io.mqcontroller.proto.frame.FrameFormat} defines the frames, and serves blocking streams. The other readers and writers run on
+ * Netty's event loops, with one instance for each connection.
  */
 package io.mqcontroller.proto.frame;

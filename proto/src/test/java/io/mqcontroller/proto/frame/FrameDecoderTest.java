@@ -2,6 +2,7 @@ package io.mqcontroller.proto.frame;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -31,7 +32,7 @@ class FrameDecoderTest {
                     .setWantedNodeId("n1"))
             .build();
 
-    private final EmbeddedChannel channel = new EmbeddedChannel(new FrameDecoder(FrameDecoder.PEER_PREFACE));
+    private final EmbeddedChannel channel = new EmbeddedChannel(new FrameDecoder(FrameFormat.PEER_PREFACE));
 
     @Test
     void framesThatComeByteByByteAreRead() throws Exception {
@@ -55,12 +56,14 @@ class FrameDecoderTest {
     @Test
     void anotherPrefaceIsRefusedWithBothNamed() {
         FrameException refused = refusal("GET / HTTP/1.1\r\n".getBytes(StandardCharsets.US_ASCII));
-        assertEquals("a connection begins with 4d514301, this one began with 47455420", refused.getMessage());
+        assertEquals(
+                "the peer is not an mqcontroller: a connection begins with 4d514301, this one began with 47455420",
+                refused.getMessage());
     }
 
     @Test
     void theFirstFrameIsLimitedTo64KiB() {
-        byte[] lie = concat(preface(), head(FrameDecoder.MAX_FIRST_PAYLOAD_BYTES + 1, 0));
+        byte[] lie = concat(preface(), head(FrameFormat.MAX_FIRST_PAYLOAD_BYTES + 1, 0));
         assertEquals(
                 "a payload has 1 to 65536 bytes here, this one claims 65537",
                 refusal(lie).getMessage());
@@ -68,7 +71,7 @@ class FrameDecoderTest {
 
     @Test
     void laterFramesAreLimitedTo16MiB() {
-        byte[] lie = concat(preface(), frame(HELLO), head(FrameDecoder.MAX_PAYLOAD_BYTES + 1, 0));
+        byte[] lie = concat(preface(), frame(HELLO), head(FrameFormat.MAX_PAYLOAD_BYTES + 1, 0));
         assertEquals(
                 "a payload has 1 to 16777216 bytes here, this one claims 16777217",
                 refusal(lie).getMessage());
@@ -77,9 +80,9 @@ class FrameDecoderTest {
     @Test
     void aFrameOfTheGreatestLengthPasses() throws Exception {
         PeerFrame large = PeerFrame.newBuilder()
-                .setApplication(ByteString.copyFrom(new byte[FrameDecoder.MAX_PAYLOAD_BYTES - 5]))
+                .setApplication(ByteString.copyFrom(new byte[FrameFormat.MAX_PAYLOAD_BYTES - 5]))
                 .build();
-        assertEquals(FrameDecoder.MAX_PAYLOAD_BYTES, large.getSerializedSize());
+        assertEquals(FrameFormat.MAX_PAYLOAD_BYTES, large.getSerializedSize());
         channel.writeInbound(Unpooled.wrappedBuffer(concat(preface(), frame(HELLO), frame(large))));
         assertEquals(HELLO, nextPayload());
         assertEquals(large, nextPayload());
@@ -118,10 +121,11 @@ class FrameDecoderTest {
         for (int round = 0; round < 2_000; round++) {
             byte[] garbage = new byte[random.nextInt(200)];
             random.nextBytes(garbage);
-            EmbeddedChannel fresh = new EmbeddedChannel(new FrameDecoder(FrameDecoder.PEER_PREFACE));
+            EmbeddedChannel fresh = new EmbeddedChannel(new FrameDecoder(FrameFormat.PEER_PREFACE));
             try {
                 fresh.writeInbound(Unpooled.wrappedBuffer(concat(preface(), garbage)));
-            } catch (FrameException expected) {
+            } catch (Exception rethrownByTheChannel) {
+                assertInstanceOf(FrameException.class, rethrownByTheChannel);
                 assertFalse(fresh.isOpen());
             }
             assertNull(fresh.readInbound());
@@ -132,7 +136,7 @@ class FrameDecoderTest {
     @Test
     void aMessageThatIsTooLongIsNotWritten() {
         PeerFrame tooLong = PeerFrame.newBuilder()
-                .setApplication(ByteString.copyFrom(new byte[FrameDecoder.MAX_PAYLOAD_BYTES]))
+                .setApplication(ByteString.copyFrom(new byte[FrameFormat.MAX_PAYLOAD_BYTES]))
                 .build();
         assertThrows(
                 IllegalArgumentException.class,
@@ -153,7 +157,7 @@ class FrameDecoderTest {
     }
 
     private static FrameException refusalOnNewChannel(byte[] bytes) {
-        EmbeddedChannel fresh = new EmbeddedChannel(new FrameDecoder(FrameDecoder.PEER_PREFACE));
+        EmbeddedChannel fresh = new EmbeddedChannel(new FrameDecoder(FrameFormat.PEER_PREFACE));
         FrameException refused =
                 assertThrows(FrameException.class, () -> fresh.writeInbound(Unpooled.wrappedBuffer(bytes)));
         fresh.finishAndReleaseAll();
@@ -176,7 +180,7 @@ class FrameDecoderTest {
     }
 
     private static byte[] preface() {
-        return bytesOf(FrameWriter.preface(ByteBufAllocator.DEFAULT, FrameDecoder.PEER_PREFACE));
+        return bytesOf(FrameWriter.preface(ByteBufAllocator.DEFAULT, FrameFormat.PEER_PREFACE));
     }
 
     private static byte[] frame(PeerFrame message) {

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import io.mqcontroller.proto.config.Release;
 import io.mqcontroller.proto.frame.Admitted;
-import io.mqcontroller.proto.frame.FrameDecoder;
+import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.proto.frame.FrameWriter;
 import io.mqcontroller.proto.frame.SecretProof;
 import io.mqcontroller.proto.raft.Challenge;
@@ -221,7 +221,7 @@ final class InboundHandshake {
     private ChannelFuture send(PeerFrame.Builder frame) {
         if (!prefaced) {
             prefaced = true;
-            ctx.write(FrameWriter.preface(ctx.alloc(), FrameDecoder.PEER_PREFACE));
+            ctx.write(FrameWriter.preface(ctx.alloc(), FrameFormat.PEER_PREFACE));
         }
         return ctx.writeAndFlush(FrameWriter.frame(ctx.alloc(), frame.build()));
     }

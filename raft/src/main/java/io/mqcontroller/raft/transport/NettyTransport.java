@@ -1,6 +1,7 @@
 package io.mqcontroller.raft.transport;
 
 import io.mqcontroller.proto.frame.FrameDecoder;
+import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.raft.core.Bytes;
 import io.mqcontroller.raft.core.Message;
 import io.mqcontroller.raft.core.NodeId;
@@ -24,7 +25,7 @@ import java.util.concurrent.RejectedExecutionException;
  */
 public final class NettyTransport implements Transport {
     /** Longest message of the application: what fits into a frame beside its wrapping. */
-    public static final int MAX_APPLICATION_BYTES = FrameDecoder.MAX_PAYLOAD_BYTES - 16;
+    public static final int MAX_APPLICATION_BYTES = FrameFormat.MAX_PAYLOAD_BYTES - 16;
 
     private final PeerSettings settings;
     private final EventLoops loops;
@@ -71,7 +72,7 @@ public final class NettyTransport implements Transport {
     }
 
     /**
-     * Takes over a connection that a peer dialled and that began with {@link FrameDecoder#PEER_PREFACE}. Adds its handlers
+     * Takes over a connection that a peer dialled and that began with {@link FrameFormat#PEER_PREFACE}. Adds its handlers
      * at the end of the channel's pipeline; the caller passes on everything received, the preface included, to them (as
      * a {@code ByteToMessageDecoder} does that removes itself). Called on the channel's event loop.
      */
@@ -81,7 +82,7 @@ public final class NettyTransport implements Transport {
             return;
         }
         channel.pipeline()
-                .addLast(FrameDecoder.limitedUntilAdmitted(FrameDecoder.PEER_PREFACE))
+                .addLast(FrameDecoder.limitedUntilAdmitted(FrameFormat.PEER_PREFACE))
                 .addLast(new InboundPeerHandler(
                         settings, receiver.get(), inbound, refusals, admission, links, security));
     }

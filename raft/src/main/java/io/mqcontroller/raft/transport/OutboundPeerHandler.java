@@ -2,7 +2,7 @@ package io.mqcontroller.raft.transport;
 
 import com.google.protobuf.ByteString;
 import io.mqcontroller.proto.config.Release;
-import io.mqcontroller.proto.frame.FrameDecoder;
+import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.proto.frame.FrameWriter;
 import io.mqcontroller.proto.frame.SecretProof;
 import io.mqcontroller.proto.raft.Hello;
@@ -54,7 +54,7 @@ final class OutboundPeerHandler extends ChannelDuplexHandler {
     @Override
     public void channelActive(ChannelHandlerContext ctx) {
         lastHeardNanos = System.nanoTime();
-        ctx.write(FrameWriter.preface(ctx.alloc(), FrameDecoder.PEER_PREFACE));
+        ctx.write(FrameWriter.preface(ctx.alloc(), FrameFormat.PEER_PREFACE));
         send(ctx, hello(settings, peer, link.isByFile(), nonce));
         long intervalMs = settings.silenceTimeoutMs() / 4;
         pinging = ctx.executor().scheduleAtFixedRate(() -> ping(ctx), intervalMs, intervalMs, TimeUnit.MILLISECONDS);

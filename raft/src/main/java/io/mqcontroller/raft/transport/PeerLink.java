@@ -4,6 +4,7 @@ import static io.mqcontroller.proto.log.Quoted.quoted;
 
 import io.mqcontroller.proto.config.Release;
 import io.mqcontroller.proto.frame.FrameDecoder;
+import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.proto.frame.FrameWriter;
 import io.mqcontroller.proto.raft.HelloRefusal;
 import io.mqcontroller.raft.core.NodeId;
@@ -241,7 +242,7 @@ final class PeerLink {
                     protected void initChannel(Channel created) {
                         security.onDialled(created, peer, address);
                         created.pipeline()
-                                .addLast(new FrameDecoder(FrameDecoder.PEER_PREFACE))
+                                .addLast(new FrameDecoder(FrameFormat.PEER_PREFACE))
                                 .addLast(new OutboundPeerHandler(settings, peer, PeerLink.this, security));
                     }
                 })

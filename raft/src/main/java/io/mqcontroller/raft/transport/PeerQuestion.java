@@ -2,6 +2,7 @@ package io.mqcontroller.raft.transport;
 
 import com.google.protobuf.ByteString;
 import io.mqcontroller.proto.frame.FrameDecoder;
+import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.proto.frame.FrameWriter;
 import io.mqcontroller.proto.frame.SecretProof;
 import io.mqcontroller.proto.raft.HelloReply;
@@ -57,7 +58,7 @@ final class PeerQuestion extends SimpleChannelInboundHandler<ByteBuf> {
                     protected void initChannel(Channel created) {
                         security.onDialled(created, wanted, resolved);
                         created.pipeline()
-                                .addLast(new FrameDecoder(FrameDecoder.PEER_PREFACE))
+                                .addLast(new FrameDecoder(FrameFormat.PEER_PREFACE))
                                 .addLast(new PeerQuestion(settings, wanted, security, incarnation));
                     }
                 })
@@ -78,7 +79,7 @@ final class PeerQuestion extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     public void channelActive(ChannelHandlerContext ctx) {
-        ctx.write(FrameWriter.preface(ctx.alloc(), FrameDecoder.PEER_PREFACE));
+        ctx.write(FrameWriter.preface(ctx.alloc(), FrameFormat.PEER_PREFACE));
         ctx.writeAndFlush(FrameWriter.frame(ctx.alloc(), OutboundPeerHandler.hello(settings, wanted, false, nonce)));
     }
 

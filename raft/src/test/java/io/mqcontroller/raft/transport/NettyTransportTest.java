@@ -10,7 +10,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.mqcontroller.proto.frame.FrameDecoder;
+import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.proto.raft.HelloReply;
 import io.mqcontroller.proto.raft.PeerFrame;
 import io.mqcontroller.raft.LoggedText;
@@ -187,7 +187,7 @@ class NettyTransportTest {
         assertEquals(new Received(N0, large), n1.received.peek());
         assertThrows(
                 IllegalArgumentException.class,
-                () -> n0.transport.sendApplication(N1, Bytes.wrap(new byte[FrameDecoder.MAX_PAYLOAD_BYTES])));
+                () -> n0.transport.sendApplication(N1, Bytes.wrap(new byte[FrameFormat.MAX_PAYLOAD_BYTES])));
     }
 
     @Test
@@ -436,7 +436,7 @@ class NettyTransportTest {
         try (Socket garbage = new Socket(InetAddress.getLoopbackAddress(), port)) {
             garbage.setSoTimeout((int) PATIENCE.toMillis());
             DataOutputStream out = new DataOutputStream(garbage.getOutputStream());
-            out.writeInt(FrameDecoder.PEER_PREFACE);
+            out.writeInt(FrameFormat.PEER_PREFACE);
             out.writeInt(Integer.MAX_VALUE);
             out.writeInt(0);
             out.flush();
@@ -523,7 +523,7 @@ class NettyTransportTest {
     private static long bytesUpTo(Message last, Socket dialled) throws IOException {
         dialled.setSoTimeout((int) PATIENCE.toMillis());
         DataInputStream in = new DataInputStream(dialled.getInputStream());
-        assertEquals(FrameDecoder.PEER_PREFACE, in.readInt());
+        assertEquals(FrameFormat.PEER_PREFACE, in.readInt());
         long bytes = 0;
         PeerFrame frame;
         do {
@@ -544,7 +544,7 @@ class NettyTransportTest {
         CRC32C checksum = new CRC32C();
         checksum.update(reply);
         DataOutputStream out = new DataOutputStream(dialled.getOutputStream());
-        out.writeInt(FrameDecoder.PEER_PREFACE);
+        out.writeInt(FrameFormat.PEER_PREFACE);
         out.writeInt(reply.length);
         out.writeInt((int) checksum.getValue());
         out.write(reply);

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.mqcontroller.proto.frame.FrameDecoder;
+import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.proto.raft.Challenge;
 import io.mqcontroller.proto.raft.Hello;
 import io.mqcontroller.proto.raft.HelloRefusal;
@@ -195,7 +195,7 @@ class PeerHandshakeTest {
     void aLongFrameBeforeTheProofEndsTheConnection() throws IOException {
         Wire peer = dial(hello("n0", 7));
         peer.read();
-        peer.out.writeInt(FrameDecoder.MAX_FIRST_PAYLOAD_BYTES + 1);
+        peer.out.writeInt(FrameFormat.MAX_FIRST_PAYLOAD_BYTES + 1);
         peer.out.writeInt(0);
         peer.out.flush();
         assertThrows(EOFException.class, peer::read);
@@ -269,7 +269,7 @@ class PeerHandshakeTest {
             socket.setSoTimeout((int) PATIENCE.toMillis());
             in = new DataInputStream(socket.getInputStream());
             out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
-            out.writeInt(FrameDecoder.PEER_PREFACE);
+            out.writeInt(FrameFormat.PEER_PREFACE);
         }
 
         void write(PeerFrame... frames) throws IOException {
@@ -286,7 +286,7 @@ class PeerHandshakeTest {
         PeerFrame read() throws IOException {
             if (!prefaced) {
                 prefaced = true;
-                assertEquals(FrameDecoder.PEER_PREFACE, in.readInt());
+                assertEquals(FrameFormat.PEER_PREFACE, in.readInt());
             }
             int length = in.readInt();
             in.readInt();

@@ -57,7 +57,7 @@ import java.util.function.Consumer;
 
 /** A simulated controller: real Raft and the real loop's core, with what carries out their effects. */
 final class SimController extends SimProcess
-        implements Consensus, Effect.Executor, LoopService.EventQueue, RoleNotifier, ControllerObserver {
+        implements Consensus, LoopService.EventQueue, RoleNotifier, ControllerObserver {
 
     /** Small enough that a snapshot takes several. */
     private static final int SNAPSHOT_CHUNK_BYTES = 300;
@@ -222,7 +222,7 @@ final class SimController extends SimProcess
                 List<Event> events = new ArrayList<>(forRaft);
                 forRaft.clear();
                 simulation.countStep();
-                raft.step(nowMs(), events).forEach(effect -> effect.executeWith(this));
+                raft.step(nowMs(), events).forEach(this::execute);
                 settle();
             }
             turn();
@@ -323,8 +323,34 @@ final class SimController extends SimProcess
 
     // ---- Raft's effects
 
-    @Override
-    public void persist(Effect.Persist effect) {
+    private void execute(Effect effect) {
+        switch (effect) {
+            case Effect.Persist write -> persist(write);
+            case Effect.Send send -> send(send);
+            case Effect.Apply apply -> apply(apply);
+            case Effect.ProposalRejected rejected -> rejectProposal(rejected);
+            case Effect.ReadReady ready ->
+                forLoop.add(new ControllerEvent.ReadSettled(ready.readId(), new ReadResult.Ready(ready.readIndex())));
+            case Effect.ReadRejected rejected ->
+                forLoop.add(new ControllerEvent.ReadSettled(
+                        rejected.readId(), new ReadResult.NotLeader(rejected.leader())));
+            case Effect.RoleChanged change -> roleChanged(change);
+            case Effect.LeaderReady ready -> leaderReady(ready);
+            case Effect.ConfigurationChanged _ -> {
+                // The same members from first to last.
+            }
+            case Effect.MembershipChanged _ -> throw new AssertionError("nobody asked for other members");
+            case Effect.MembershipChangeRejected _ -> throw new AssertionError("nobody asked for other members");
+            case Effect.TakeSnapshot snapshot -> takeSnapshot(snapshot);
+            case Effect.CompactLog compaction -> disk.compactThrough(compaction.throughIndex());
+            case Effect.ReadSnapshotChunk chunk -> readSnapshotChunk(chunk);
+            case Effect.WriteSnapshotChunk chunk -> writeSnapshotChunk(chunk);
+            case Effect.RestoreStateMachine restore -> restoreStateMachine(restore);
+            case Effect.PeerDistrusted _ -> {}
+        }
+    }
+
+    private void persist(Effect.Persist effect) {
         disk.write(effect);
         syncLater();
     }
@@ -336,8 +362,7 @@ final class SimController extends SimProcess
         });
     }
 
-    @Override
-    public void send(Effect.Send effect) {
+    private void send(Effect.Send effect) {
         SimController target = members.get(effect.to());
         simulation.network().send(this, target, () -> {
             target.forRaft.add(new Event.Received(id, effect.message()));
@@ -345,8 +370,7 @@ final class SimController extends SimProcess
         });
     }
 
-    @Override
-    public void apply(Effect.Apply effect) {
+    private void apply(Effect.Apply effect) {
         for (Entry entry : effect.entries()) {
             if (entry.kind() == EntryKind.COMMAND && !effect.duplicates().contains(entry.index())) {
                 forLoop.add(new ControllerEvent.Committed(List.of(entry)));
@@ -364,8 +388,7 @@ final class SimController extends SimProcess
         return life() * 1_000L + 1 + id.hashCode() % 7;
     }
 
-    @Override
-    public void rejectProposal(Effect.ProposalRejected effect) {
+    private void rejectProposal(Effect.ProposalRejected effect) {
         Long number = proposals.remove(effect.id().sequence());
         if (number != null) {
             forLoop.add(new ControllerEvent.ProposalSettled(
@@ -373,48 +396,20 @@ final class SimController extends SimProcess
         }
     }
 
-    @Override
-    public void completeRead(Effect.ReadReady effect) {
-        forLoop.add(new ControllerEvent.ReadSettled(effect.readId(), new ReadResult.Ready(effect.readIndex())));
-    }
-
-    @Override
-    public void rejectRead(Effect.ReadRejected effect) {
-        forLoop.add(new ControllerEvent.ReadSettled(effect.readId(), new ReadResult.NotLeader(effect.leader())));
-    }
-
-    @Override
-    public void roleChanged(Effect.RoleChanged effect) {
+    private void roleChanged(Effect.RoleChanged effect) {
         if (effect.role() != RoleName.LEADER) {
             leadershipLost = true;
             forLoop.add(new ControllerEvent.Following(effect.term(), effect.leader()));
         }
     }
 
-    @Override
-    public void leaderReady(Effect.LeaderReady effect) {
+    private void leaderReady(Effect.LeaderReady effect) {
         simulation.note(name, "leads term " + effect.term());
         simulation.count(Counter.LEADERS);
         forLoop.add(new ControllerEvent.Leading(effect.term()));
     }
 
-    @Override
-    public void configurationChanged(Effect.ConfigurationChanged effect) {
-        // The same members from first to last.
-    }
-
-    @Override
-    public void membershipChanged(Effect.MembershipChanged effect) {
-        throw new AssertionError("nobody asked for other members");
-    }
-
-    @Override
-    public void rejectMembershipChange(Effect.MembershipChangeRejected effect) {
-        throw new AssertionError("nobody asked for other members");
-    }
-
-    @Override
-    public void takeSnapshot(Effect.TakeSnapshot effect) {
+    private void takeSnapshot(Effect.TakeSnapshot effect) {
         simulation.count(Counter.SNAPSHOTS_TAKEN);
         forLoop.add(new ControllerEvent.Capture(state -> {
             ByteArrayOutputStream content = new ByteArrayOutputStream();
@@ -428,27 +423,19 @@ final class SimController extends SimProcess
         }));
     }
 
-    @Override
-    public void compactLog(Effect.CompactLog effect) {
-        disk.compactThrough(effect.throughIndex());
-    }
-
-    @Override
-    public void readSnapshotChunk(Effect.ReadSnapshotChunk effect) {
+    private void readSnapshotChunk(Effect.ReadSnapshotChunk effect) {
         after(chance.between(100, 1_000), () -> {
             forRaft.add(disk.readChunk(effect));
             work();
         });
     }
 
-    @Override
-    public void writeSnapshotChunk(Effect.WriteSnapshotChunk effect) {
+    private void writeSnapshotChunk(Effect.WriteSnapshotChunk effect) {
         disk.writeChunk(effect);
         syncLater();
     }
 
-    @Override
-    public void restoreStateMachine(Effect.RestoreStateMachine effect) {
+    private void restoreStateMachine(Effect.RestoreStateMachine effect) {
         simulation.count(Counter.SNAPSHOTS_RESTORED);
         byte[] state = disk.stateOf(effect.snapshot());
         forLoop.add(new ControllerEvent.Restore(new ByteArrayInputStream(state), error -> {

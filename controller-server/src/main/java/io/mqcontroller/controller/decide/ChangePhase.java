@@ -37,17 +37,22 @@ public final class ChangePhase {
             ClusterMetadata state, List<MetadataRecord> records, long wallMs) {
         List<MetadataRecord> all = new ArrayList<>(records);
         for (MetadataRecord record : records) {
-            if (record instanceof MetadataRecord.GroupCreated created) {
-                Lifecycle past = state.lifecycleOf(created.group());
-                if (past.isLeaving()) {
-                    all.add(new MetadataRecord.LifecycleChanged(
-                            created.group(), past.enter(Phase.SERVING, wallMs, "")));
+            switch (record) {
+                case MetadataRecord.GroupCreated created -> {
+                    Lifecycle past = state.lifecycleOf(created.group());
+                    if (past.isLeaving()) {
+                        all.add(new MetadataRecord.LifecycleChanged(
+                                created.group(), past.enter(Phase.SERVING, wallMs, "")));
+                    }
                 }
-            } else if (record instanceof MetadataRecord.GroupRemoved removed) {
-                Lifecycle last = state.lifecycleOf(removed.group());
-                if (last.phase() != Phase.SERVING) {
-                    all.add(new MetadataRecord.LifecycleChanged(removed.group(), afterRemoval(last, removed, wallMs)));
+                case MetadataRecord.GroupRemoved removed -> {
+                    Lifecycle last = state.lifecycleOf(removed.group());
+                    if (last.phase() != Phase.SERVING) {
+                        all.add(new MetadataRecord.LifecycleChanged(
+                                removed.group(), afterRemoval(last, removed, wallMs)));
+                    }
                 }
+                default -> {}
             }
         }
         return all;

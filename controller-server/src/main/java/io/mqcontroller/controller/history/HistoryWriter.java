@@ -196,44 +196,53 @@ public final class HistoryWriter {
         }
 
         Optional<Change> changeBy(MetadataRecord record, Optional<EventCause> noted) {
-            if (record instanceof MetadataRecord.MasterChanged changed) {
-                Roles after = new Roles(changed.master(), changed.masterEpoch(), changed.syncStateSet());
-                EventCause cause = noted.orElse(EventCause.of(changed.reason()));
-                Roles before = replace(changed.group(), after);
-                return Optional.of(
-                        new Change(Kind.MASTER_CHANGED, changed.group(), before, after, cause, changed.unclean()));
-            } else if (record instanceof MetadataRecord.SyncStateSetChanged changed) {
-                Roles roles = rolesOf(changed.group());
-                Roles after = new Roles(roles.master(), roles.masterEpoch(), changed.syncStateSet());
-                Roles before = replace(changed.group(), after);
-                return Optional.of(new Change(
-                        Kind.SYNC_STATE_SET_CHANGED,
-                        changed.group(),
-                        before,
-                        after,
-                        noted.orElse(causeOf(changed, before))));
-            } else if (record instanceof MetadataRecord.ReplicasRemoved removed) {
-                Roles roles = rolesOf(removed.group());
-                EventCause cause = new EventCause(Code.REPLICAS_REMOVED, SyncStateSet.describe(removed.ids()));
-                return Optional.of(new Change(Kind.REPLICAS_REMOVED, removed.group(), roles, roles, cause));
-            } else if (record instanceof MetadataRecord.ReplicaDrained drained) {
-                Roles roles = rolesOf(drained.group());
-                return Optional.of(new Change(
-                        drained.drained() ? Kind.REPLICA_DRAINED : Kind.REPLICA_UNDRAINED,
-                        drained.group(),
-                        roles,
-                        roles,
-                        EventCause.of(Code.OPERATOR),
-                        false,
-                        Optional.of(Operation.of(drained.id()))));
-            } else if (record instanceof MetadataRecord.LifecycleChanged changed) {
-                return phaseChange(changed.group(), changed.lifecycle());
-            } else if (record instanceof MetadataRecord.GroupRemoved removed) {
-                Roles before = replace(removed.group(), Roles.NONE);
-                return Optional.of(new Change(
-                        Kind.GROUP_REMOVED, removed.group(), before, Roles.NONE, EventCause.of(Code.GROUP_REMOVED)));
-            }
-            return Optional.empty();
+            return switch (record) {
+                case MetadataRecord.MasterChanged changed -> {
+                    Roles after = new Roles(changed.master(), changed.masterEpoch(), changed.syncStateSet());
+                    EventCause cause = noted.orElse(EventCause.of(changed.reason()));
+                    Roles before = replace(changed.group(), after);
+                    yield Optional.of(
+                            new Change(Kind.MASTER_CHANGED, changed.group(), before, after, cause, changed.unclean()));
+                }
+                case MetadataRecord.SyncStateSetChanged changed -> {
+                    Roles roles = rolesOf(changed.group());
+                    Roles after = new Roles(roles.master(), roles.masterEpoch(), changed.syncStateSet());
+                    Roles before = replace(changed.group(), after);
+                    yield Optional.of(new Change(
+                            Kind.SYNC_STATE_SET_CHANGED,
+                            changed.group(),
+                            before,
+                            after,
+                            noted.orElse(causeOf(changed, before))));
+                }
+                case MetadataRecord.ReplicasRemoved removed -> {
+                    Roles roles = rolesOf(removed.group());
+                    EventCause cause = new EventCause(Code.REPLICAS_REMOVED, SyncStateSet.describe(removed.ids()));
+                    yield Optional.of(new Change(Kind.REPLICAS_REMOVED, removed.group(), roles, roles, cause));
+                }
+                case MetadataRecord.ReplicaDrained drained -> {
+                    Roles roles = rolesOf(drained.group());
+                    yield Optional.of(new Change(
+                            drained.drained() ? Kind.REPLICA_DRAINED : Kind.REPLICA_UNDRAINED,
+                            drained.group(),
+                            roles,
+                            roles,
+                            EventCause.of(Code.OPERATOR),
+                            false,
+                            Optional.of(Operation.of(drained.id()))));
+                }
+                case MetadataRecord.LifecycleChanged changed -> phaseChange(changed.group(), changed.lifecycle());
+                case MetadataRecord.GroupRemoved removed -> {
+                    Roles before = replace(removed.group(), Roles.NONE);
+                    yield Optional.of(new Change(
+                            Kind.GROUP_REMOVED,
+                            removed.group(),
+                            before,
+                            Roles.NONE,
+                            EventCause.of(Code.GROUP_REMOVED)));
+                }
+                default -> Optional.empty();
+            };
         }
 
         private Optional<Change> phaseChange(GroupKey group, Lifecycle lifecycle) {

@@ -48,15 +48,16 @@ final class LossAndPauseEvents {
 
     void write() {
         for (MetadataRecord record : effect.records()) {
-            if (record instanceof MetadataRecord.LossesChanged changed) {
-                onLosses(changed);
-            } else if (record instanceof MetadataRecord.PauseChanged changed) {
-                onPause(
-                        Optional.of(changed.group()),
-                        effect.before().group(changed.group()).flatMap(BrokerGroup::pause),
-                        changed.pause());
-            } else if (record instanceof MetadataRecord.GlobalPauseChanged changed) {
-                onPause(Optional.empty(), effect.before().pause(), changed.pause());
+            switch (record) {
+                case MetadataRecord.LossesChanged changed -> onLosses(changed);
+                case MetadataRecord.PauseChanged changed ->
+                    onPause(
+                            Optional.of(changed.group()),
+                            effect.before().group(changed.group()).flatMap(BrokerGroup::pause),
+                            changed.pause());
+                case MetadataRecord.GlobalPauseChanged changed ->
+                    onPause(Optional.empty(), effect.before().pause(), changed.pause());
+                default -> {}
             }
         }
     }

@@ -140,36 +140,38 @@ final class CommittedRecords {
 
     /** Each member logs these; a new master only the one that has decided it. */
     private static void report(MetadataRecord record) {
-        if (record instanceof MetadataRecord.ReplicasRemoved removed) {
-            LOG.atInfo()
-                    .addKeyValue("group", removed.group())
-                    .addKeyValue("brokers", removed.ids())
-                    .log("event=replicas_removed");
-        } else if (record instanceof MetadataRecord.ReplicaDrained drained) {
-            LOG.atInfo()
-                    .addKeyValue("group", drained.group())
-                    .addKeyValue("broker", drained.id())
-                    .addKeyValue("drained", drained.drained())
-                    .log("event=replica_drained");
-        } else if (record instanceof MetadataRecord.WeakestAckRuleChanged changed) {
-            LOG.atInfo()
-                    .addKeyValue("group", changed.group())
-                    .addKeyValue("rule", changed.rule())
-                    .log("event=weakest_ack_rule_recorded");
-        } else if (record instanceof MetadataRecord.ReplicaLogParted parted) {
-            LOG.atWarn()
-                    .addKeyValue("group", parted.group())
-                    .addKeyValue("broker", parted.id())
-                    .addKeyValue("at", parted.at().isPresent() ? parted.at().getAsLong() : "no more")
-                    .addKeyValue("effect", quoted("it does not join the SyncStateSet"))
-                    .log("event=replica_log_parted");
-        } else if (record instanceof MetadataRecord.MasterLeaseChanged changed) {
-            LOG.atInfo().addKeyValue("lease_ms", changed.leaseMs()).log("event=master_lease_recorded");
-        } else if (record instanceof MetadataRecord.GroupRemoved removed) {
-            LOG.atInfo()
-                    .addKeyValue("group", removed.group())
-                    .addKeyValue("kept", removed.tombstone())
-                    .log("event=group_removed");
+        switch (record) {
+            case MetadataRecord.ReplicasRemoved removed ->
+                LOG.atInfo()
+                        .addKeyValue("group", removed.group())
+                        .addKeyValue("brokers", removed.ids())
+                        .log("event=replicas_removed");
+            case MetadataRecord.ReplicaDrained drained ->
+                LOG.atInfo()
+                        .addKeyValue("group", drained.group())
+                        .addKeyValue("broker", drained.id())
+                        .addKeyValue("drained", drained.drained())
+                        .log("event=replica_drained");
+            case MetadataRecord.WeakestAckRuleChanged changed ->
+                LOG.atInfo()
+                        .addKeyValue("group", changed.group())
+                        .addKeyValue("rule", changed.rule())
+                        .log("event=weakest_ack_rule_recorded");
+            case MetadataRecord.ReplicaLogParted parted ->
+                LOG.atWarn()
+                        .addKeyValue("group", parted.group())
+                        .addKeyValue("broker", parted.id())
+                        .addKeyValue("at", parted.at().isPresent() ? parted.at().getAsLong() : "no more")
+                        .addKeyValue("effect", quoted("it does not join the SyncStateSet"))
+                        .log("event=replica_log_parted");
+            case MetadataRecord.MasterLeaseChanged changed ->
+                LOG.atInfo().addKeyValue("lease_ms", changed.leaseMs()).log("event=master_lease_recorded");
+            case MetadataRecord.GroupRemoved removed ->
+                LOG.atInfo()
+                        .addKeyValue("group", removed.group())
+                        .addKeyValue("kept", removed.tombstone())
+                        .log("event=group_removed");
+            default -> {}
         }
     }
 
@@ -181,32 +183,36 @@ final class CommittedRecords {
     }
 
     private void compareLogs(MetadataRecord record, ClusterMetadata before) {
-        if (record instanceof MetadataRecord.MasterChanged changed) {
-            boolean first =
-                    !before.group(changed.group()).map(BrokerGroup::everElected).orElse(false);
-            logs.onMasterChanged(changed, first);
-        } else if (record instanceof MetadataRecord.ReplicaLogParted parted) {
-            logs.onParted(parted);
-        } else if (record instanceof MetadataRecord.ReplicasRemoved removed) {
-            removed.ids().forEach(id -> logs.forget(new ReplicaKey(removed.group(), id)));
-        } else if (record instanceof MetadataRecord.GroupRemoved removed) {
-            logs.forget(removed.group());
+        switch (record) {
+            case MetadataRecord.MasterChanged changed -> {
+                boolean first = !before.group(changed.group())
+                        .map(BrokerGroup::everElected)
+                        .orElse(false);
+                logs.onMasterChanged(changed, first);
+            }
+            case MetadataRecord.ReplicaLogParted parted -> logs.onParted(parted);
+            case MetadataRecord.ReplicasRemoved removed ->
+                removed.ids().forEach(id -> logs.forget(new ReplicaKey(removed.group(), id)));
+            case MetadataRecord.GroupRemoved removed -> logs.forget(removed.group());
+            default -> {}
         }
     }
 
     private void onEffect(MetadataRecord record, DecisionLog.Effect effect) {
-        if (record instanceof MetadataRecord.MasterChanged changed) {
-            onMasterChanged(changed, effect);
-        } else if (record instanceof MetadataRecord.SyncStateSetChanged changed && effect.own()) {
-            observer.onSyncStateSetAltered(changed.group());
-            log.committed().metadata().group(changed.group()).ifPresent(announcer::announceToAgents);
-        } else if (record instanceof MetadataRecord.ReplicasRemoved removed) {
-            removed.ids().forEach(id -> forgetReplica(new ReplicaKey(removed.group(), id)));
-            elections.mayBeNeeded(removed.group());
-        } else if (record instanceof MetadataRecord.ReplicaDrained drained) {
-            drains.onChanged(drained.group());
-        } else if (record instanceof MetadataRecord.GroupRemoved removed) {
-            forgetGroup(removed.group());
+        switch (record) {
+            case MetadataRecord.MasterChanged changed -> onMasterChanged(changed, effect);
+            case MetadataRecord.SyncStateSetChanged changed
+            when effect.own() -> {
+                observer.onSyncStateSetAltered(changed.group());
+                log.committed().metadata().group(changed.group()).ifPresent(announcer::announceToAgents);
+            }
+            case MetadataRecord.ReplicasRemoved removed -> {
+                removed.ids().forEach(id -> forgetReplica(new ReplicaKey(removed.group(), id)));
+                elections.mayBeNeeded(removed.group());
+            }
+            case MetadataRecord.ReplicaDrained drained -> drains.onChanged(drained.group());
+            case MetadataRecord.GroupRemoved removed -> forgetGroup(removed.group());
+            default -> {}
         }
     }
 

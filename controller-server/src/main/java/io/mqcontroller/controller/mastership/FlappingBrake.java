@@ -38,18 +38,21 @@ public final class FlappingBrake {
 
     /** Takes in a committed record, with the state before its batch. */
     public void onCommitted(MetadataRecord record, ClusterMetadata before) {
-        if (record instanceof MetadataRecord.MasterChanged changed && isUnplanned(changed.reason())) {
-            before.group(changed.group())
-                    .flatMap(BrokerGroup::masterReplica)
-                    .ifPresent(master -> add(changed.group(), master));
-        } else if (record instanceof MetadataRecord.ReplicaLogMarked marked
-                && marked.mark().hasRestarted()) {
-            Deque<Deposed> known = recent.get(marked.group());
-            if (known != null && known.getLast().master.equals(marked.id())) {
-                known.addLast(new Deposed(marked.id(), known.removeLast().atMs, true));
+        switch (record) {
+            case MetadataRecord.MasterChanged changed
+            when isUnplanned(changed.reason()) ->
+                before.group(changed.group())
+                        .flatMap(BrokerGroup::masterReplica)
+                        .ifPresent(master -> add(changed.group(), master));
+            case MetadataRecord.ReplicaLogMarked marked
+            when marked.mark().hasRestarted() -> {
+                Deque<Deposed> known = recent.get(marked.group());
+                if (known != null && known.getLast().master.equals(marked.id())) {
+                    known.addLast(new Deposed(marked.id(), known.removeLast().atMs, true));
+                }
             }
-        } else if (record instanceof MetadataRecord.GroupRemoved removed) {
-            recent.remove(removed.group());
+            case MetadataRecord.GroupRemoved removed -> recent.remove(removed.group());
+            default -> {}
         }
     }
 

@@ -290,15 +290,18 @@ public final class DecisionLog {
         breakOff();
         diskFull = isDiskFull(result);
         diskFullFailures += diskFull ? 1 : 0;
-        if (result instanceof ProposalResult.Unknown) {
-            ending = true;
-            batch.replies.forEach(reply -> reply.leadershipLost(Optional.empty()));
-        } else if (result instanceof ProposalResult.NotDone notDone
-                && (notDone.reason() == Rejection.NOT_LEADER || notDone.reason() == Rejection.TRANSFERRING)) {
-            batch.replies.forEach(reply -> reply.notLeader(notDone.leader()));
-        } else {
-            String why = diskFull ? DISK_FULL : NOT_TAKEN;
-            batch.replies.forEach(reply -> reply.notTaken(why));
+        switch (result) {
+            case ProposalResult.Unknown _ -> {
+                ending = true;
+                batch.replies.forEach(reply -> reply.leadershipLost(Optional.empty()));
+            }
+            case ProposalResult.NotDone notDone
+            when notDone.reason() == Rejection.NOT_LEADER || notDone.reason() == Rejection.TRANSFERRING ->
+                batch.replies.forEach(reply -> reply.notLeader(notDone.leader()));
+            default -> {
+                String why = diskFull ? DISK_FULL : NOT_TAKEN;
+                batch.replies.forEach(reply -> reply.notTaken(why));
+            }
         }
     }
 

@@ -180,15 +180,13 @@ final class ActionCalls {
 
     private <T> CompletionStage<Answer> answerTo(CompletionStage<Reply<T>> stage, Function<T, String> text) {
         return stage.thenApplyAsync(
-                reply -> {
-                    if (reply instanceof Reply.Done<T> done) {
-                        return ConsoleCalls.said(200, text.apply(done.value()));
-                    } else if (reply instanceof Reply.Refused<T> refused) {
-                        return ConsoleCalls.said(409, refused.message());
-                    } else if (reply instanceof Reply.NotLeader<T>) {
-                        return ConsoleCalls.said(409, "this controller is not the leader; open the leader's console");
-                    }
-                    return ConsoleCalls.said(503, "the outcome is unknown; check the state of the group");
+                reply -> switch (reply) {
+                    case Reply.Done<T> done -> ConsoleCalls.said(200, text.apply(done.value()));
+                    case Reply.Refused<T> refused -> ConsoleCalls.said(409, refused.message());
+                    case Reply.NotLeader<T> _ ->
+                        ConsoleCalls.said(409, "this controller is not the leader; open the leader's console");
+                    case Reply.Indeterminate<T> _ ->
+                        ConsoleCalls.said(503, "the outcome is unknown; check the state of the group");
                 },
                 thread);
     }

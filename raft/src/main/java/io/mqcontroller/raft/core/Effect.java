@@ -12,47 +12,6 @@ import java.util.OptionalLong;
  * while its own disk still syncs (thesis §10.2.1).
  */
 public sealed interface Effect {
-    void executeWith(Executor executor);
-
-    /**
-     * Carries effects out: the driver in production, the simulation in tests. A new effect breaks both at compile time.
-     */
-    interface Executor {
-        void persist(Persist effect);
-
-        void send(Send effect);
-
-        void apply(Apply effect);
-
-        void rejectProposal(ProposalRejected effect);
-
-        void completeRead(ReadReady effect);
-
-        void rejectRead(ReadRejected effect);
-
-        void takeSnapshot(TakeSnapshot effect);
-
-        void compactLog(CompactLog effect);
-
-        void readSnapshotChunk(ReadSnapshotChunk effect);
-
-        void writeSnapshotChunk(WriteSnapshotChunk effect);
-
-        void restoreStateMachine(RestoreStateMachine effect);
-
-        void roleChanged(RoleChanged effect);
-
-        void leaderReady(LeaderReady effect);
-
-        void configurationChanged(ConfigurationChanged effect);
-
-        void membershipChanged(MembershipChanged effect);
-
-        void rejectMembershipChange(MembershipChangeRejected effect);
-
-        default void hangUp(PeerDistrusted effect) {}
-    }
-
     /**
      * Write these durably, as one atomic unit: hard state, then truncation, then entries. Persists become durable in
      * the order of their sequence numbers; several may share one sync. Answered by {@link Event.Persisted}.
@@ -66,20 +25,10 @@ public sealed interface Effect {
             Objects.requireNonNull(truncateFrom, "truncateFrom");
             append = List.copyOf(append);
         }
-
-        @Override
-        public void executeWith(Executor executor) {
-            executor.persist(this);
-        }
     }
 
     /** Send a message, or lose it: the core repeats what matters. */
-    record Send(NodeId to, Message message) implements Effect {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.send(this);
-        }
-    }
+    record Send(NodeId to, Message message) implements Effect {}
 
     /**
      * Hand these entries, which are committed and durable here, to the state machine, in order, once in this life of
@@ -93,49 +42,24 @@ public sealed interface Effect {
             entries = List.copyOf(entries);
             duplicates = List.copyOf(duplicates);
         }
-
-        @Override
-        public void executeWith(Executor executor) {
-            executor.apply(this);
-        }
     }
 
     /**
      * A peer has answered what no member can: nothing of that answer was taken in. End the connection that it came over.
      */
-    record PeerDistrusted(NodeId peer, String reason) implements Effect {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.hangUp(this);
-        }
-    }
+    record PeerDistrusted(NodeId peer, String reason) implements Effect {}
 
     /** A proposal is refused: it is not in the log and never will be. */
-    record ProposalRejected(ProposalId id, Rejection rejection, Optional<NodeId> leader) implements Effect {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.rejectProposal(this);
-        }
-    }
+    record ProposalRejected(ProposalId id, Rejection rejection, Optional<NodeId> leader) implements Effect {}
 
     /**
      * Everything that was committed when the read was asked for has been given to {@link Apply}: the read may be
      * served.
      */
-    record ReadReady(long readId, long readIndex) implements Effect {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.completeRead(this);
-        }
-    }
+    record ReadReady(long readId, long readIndex) implements Effect {}
 
     /** A read is refused: this member cannot prove that it leads. */
-    record ReadRejected(long readId, Optional<NodeId> leader) implements Effect {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.rejectRead(this);
-        }
-    }
+    record ReadRejected(long readId, Optional<NodeId> leader) implements Effect {}
 
     /**
      * Capture the state machine as it is after the last {@link Apply}, and write it beside the other work. Answered by
@@ -144,70 +68,35 @@ public sealed interface Effect {
      * @param sessions the core's own part of the snapshot: sessions, and the configuration as of then; given back in
      *     {@link RecoveredState#sessions}
      */
-    record TakeSnapshot(LogPosition position, long chain, Bytes sessions) implements Effect {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.takeSnapshot(this);
-        }
-    }
+    record TakeSnapshot(LogPosition position, long chain, Bytes sessions) implements Effect {}
 
     /** Entries up to and with this index may be dropped from the store, whenever it suits. */
-    record CompactLog(long throughIndex) implements Effect {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.compactLog(this);
-        }
-    }
+    record CompactLog(long throughIndex) implements Effect {}
 
     /**
      * Read a piece of the stored snapshot. Answered by {@link Event.SnapshotChunkRead} or
      * {@link Event.SnapshotChunkUnavailable}.
      */
-    record ReadSnapshotChunk(NodeId to, SnapshotMetadata snapshot, long offset, int maxBytes) implements Effect {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.readSnapshotChunk(this);
-        }
-    }
+    record ReadSnapshotChunk(NodeId to, SnapshotMetadata snapshot, long offset, int maxBytes) implements Effect {}
 
     /**
      * Store a piece of a snapshot that is being received; offset 0 begins anew. With {@code last} set: check the
      * content and replace snapshot and log by it in one atomic durable write, after all earlier persists.
      */
-    record WriteSnapshotChunk(SnapshotMetadata snapshot, long offset, Bytes chunk, boolean last) implements Effect {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.writeSnapshotChunk(this);
-        }
-    }
+    record WriteSnapshotChunk(SnapshotMetadata snapshot, long offset, Bytes chunk, boolean last) implements Effect {}
 
     /** Replace the state machine's state by the stored snapshot. */
-    record RestoreStateMachine(SnapshotMetadata snapshot) implements Effect {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.restoreStateMachine(this);
-        }
-    }
+    record RestoreStateMachine(SnapshotMetadata snapshot) implements Effect {}
 
     /**
      * Role, term or known leader changed. Proposals of a leader that steps down have an unknown outcome from here on.
      */
-    record RoleChanged(RoleName role, long term, Optional<NodeId> leader, String cause) implements Effect {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.roleChanged(this);
-        }
-    }
+    record RoleChanged(RoleName role, long term, Optional<NodeId> leader, String cause) implements Effect {}
 
     /**
      * The first own entry of this leader is committed and everything up to it was applied: it may decide from now on.
      */
-    record LeaderReady(long term) implements Effect {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.leaderReady(this);
-        }
-    }
+    record LeaderReady(long term) implements Effect {}
 
     /**
      * Another configuration is in force on this member: the newest in its log, committed or not, or the one before it
@@ -216,27 +105,12 @@ public sealed interface Effect {
      *
      * @param index of the entry that holds it, or of the end of the snapshot; 0 for the first boot's
      */
-    record ConfigurationChanged(Configuration configuration, long index) implements Effect {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.configurationChanged(this);
-        }
-    }
+    record ConfigurationChanged(Configuration configuration, long index) implements Effect {}
 
     /** A change of the members is committed: {@code configuration} is the result. */
-    record MembershipChanged(long changeId, Configuration configuration) implements Effect {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.membershipChanged(this);
-        }
-    }
+    record MembershipChanged(long changeId, Configuration configuration) implements Effect {}
 
     /** A change of the members is refused: it was not begun and never will be. */
     record MembershipChangeRejected(long changeId, MembershipRejection rejection, Optional<NodeId> leader)
-            implements Effect {
-        @Override
-        public void executeWith(Executor executor) {
-            executor.rejectMembershipChange(this);
-        }
-    }
+            implements Effect {}
 }

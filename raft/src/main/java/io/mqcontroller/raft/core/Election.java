@@ -72,12 +72,12 @@ final class Election {
      * must a member that heard the old leader a moment later than this one.
      */
     private void askAgain() {
-        if (member.role instanceof Role.PreCandidate candidate && member.nowMs >= candidate.askAgainMs) {
-            askForPreVotes(candidate);
-        } else if (member.role instanceof Role.Candidate candidate
-                && candidate.grantedBy.contains(member.self())
-                && member.nowMs >= candidate.askAgainMs) {
-            askForVotes(candidate);
+        switch (member.role) {
+            case Role.PreCandidate candidate when member.nowMs >= candidate.askAgainMs -> askForPreVotes(candidate);
+            case Role.Candidate candidate
+            when candidate.grantedBy.contains(member.self()) && member.nowMs >= candidate.askAgainMs ->
+                askForVotes(candidate);
+            default -> {}
         }
     }
 
@@ -126,14 +126,12 @@ final class Election {
     }
 
     private long electionDeadlineMs() {
-        if (member.role instanceof Role.Follower follower) {
-            return follower.electionDeadlineMs;
-        } else if (member.role instanceof Role.PreCandidate candidate) {
-            return candidate.electionDeadlineMs;
-        } else if (member.role instanceof Role.Candidate candidate) {
-            return candidate.electionDeadlineMs;
-        }
-        throw new AssertionError("no election timeout as " + member.role.name());
+        return switch (member.role) {
+            case Role.Follower follower -> follower.electionDeadlineMs;
+            case Role.PreCandidate candidate -> candidate.electionDeadlineMs;
+            case Role.Candidate candidate -> candidate.electionDeadlineMs;
+            case Role.Leader _ -> throw new AssertionError("a leader has no election timeout");
+        };
     }
 
     private void campaign() {
@@ -150,12 +148,14 @@ final class Election {
     }
 
     private String causeOfTimeout() {
-        if (member.role instanceof Role.Follower follower && follower.leaderGone) {
-            return "nothing listens at the address of leader " + follower.leader.orElseThrow();
-        } else if (member.role instanceof Role.Follower follower && follower.leader.isPresent()) {
-            return "no word from leader " + follower.leader.get() + " for " + (member.nowMs - follower.heardMs) + " ms";
-        }
-        return "no leader in sight";
+        return switch (member.role) {
+            case Role.Follower follower
+            when follower.leaderGone -> "nothing listens at the address of leader " + follower.leader.orElseThrow();
+            case Role.Follower follower
+            when follower.leader.isPresent() ->
+                "no word from leader " + follower.leader.get() + " for " + (member.nowMs - follower.heardMs) + " ms";
+            default -> "no leader in sight";
+        };
     }
 
     void onPreVote(NodeId from, Message.PreVote request) {

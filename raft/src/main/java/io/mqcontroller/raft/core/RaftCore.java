@@ -153,11 +153,13 @@ public final class RaftCore {
 
     /** Tells the sender of an outdated request the current term (§5.1). Outdated answers are dropped. */
     private void onOutdated(NodeId from, Message message) {
-        if (message instanceof Message.AppendEntries || message instanceof Message.InstallSnapshot) {
-            member.sendDurably(
-                    from, new Message.AppendReply(member.term(), false, 0, LogPosition.ZERO, 0, member.storeHealth()));
-        } else if (message instanceof Message.RequestVote) {
-            member.sendDurably(from, new Message.VoteReply(member.term(), false));
+        switch (message) {
+            case Message.AppendEntries _, Message.InstallSnapshot _ ->
+                member.sendDurably(
+                        from,
+                        new Message.AppendReply(member.term(), false, 0, LogPosition.ZERO, 0, member.storeHealth()));
+            case Message.RequestVote _ -> member.sendDurably(from, new Message.VoteReply(member.term(), false));
+            default -> {}
         }
     }
 

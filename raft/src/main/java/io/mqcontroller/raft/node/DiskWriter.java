@@ -97,15 +97,17 @@ final class DiskWriter implements Runnable {
                 continue;
             }
             write(batch);
-            if (task instanceof Task.StoreChunk chunk) {
-                storeChunk(chunk.effect());
-            } else if (task instanceof Task.Compact compact) {
-                room.insist(() -> {
-                    store.compactThrough(compact.throughIndex());
-                    return null;
-                });
-            } else {
-                return false;
+            switch (task) {
+                case Task.StoreChunk chunk -> storeChunk(chunk.effect());
+                case Task.Compact compact -> {
+                    room.insist(() -> {
+                        store.compactThrough(compact.throughIndex());
+                        return null;
+                    });
+                }
+                default -> {
+                    return false;
+                }
             }
         }
         write(batch);

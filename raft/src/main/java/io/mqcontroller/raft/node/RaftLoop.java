@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * The Raft thread: takes in all that waits, lets the core step once over it, and carries out the effects in their
  * order. The more waits the larger the batch, so a busy node does less for each proposal.
  */
-final class RaftLoop implements Runnable, Effect.Executor {
+final class RaftLoop implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(RaftLoop.class);
 
     private final RaftNodeConfig config;
@@ -122,7 +122,7 @@ final class RaftLoop implements Runnable, Effect.Executor {
             return;
         }
         for (Effect effect : core.step(nowMs, events)) {
-            effect.executeWith(this);
+            execute(effect);
         }
         status = core.status();
         healthLog.onTurn(status, nowMs);
@@ -203,23 +203,31 @@ final class RaftLoop implements Runnable, Effect.Executor {
         }
     }
 
-    @Override
-    public void persist(Effect.Persist effect) {
-        disk.persist(effect);
+    private void execute(Effect effect) {
+        switch (effect) {
+            case Effect.Persist write -> disk.persist(write);
+            case Effect.Send send -> transport.send(send.to(), send.message());
+            case Effect.PeerDistrusted distrusted -> transport.hangUp(distrusted.peer(), distrusted.reason());
+            case Effect.Apply apply -> apply(apply);
+            case Effect.ProposalRejected rejected ->
+                proposals.reject(rejected.id(), new ProposalResult.NotDone(rejected.rejection(), rejected.leader()));
+            case Effect.ReadReady ready -> reads.end(ready.readId(), new ReadResult.Ready(ready.readIndex()));
+            case Effect.ReadRejected rejected ->
+                reads.end(rejected.readId(), new ReadResult.NotLeader(rejected.leader()));
+            case Effect.TakeSnapshot snapshot -> takeSnapshot(snapshot);
+            case Effect.CompactLog compaction -> disk.compactThrough(compaction.throughIndex());
+            case Effect.ReadSnapshotChunk chunk -> snapshots.readChunk(chunk);
+            case Effect.WriteSnapshotChunk chunk -> disk.storeSnapshotChunk(chunk);
+            case Effect.RestoreStateMachine restore -> restoreStateMachine(restore);
+            case Effect.RoleChanged change -> roleChanged(change);
+            case Effect.LeaderReady ready -> machine.onLeading(ready.term());
+            case Effect.ConfigurationChanged change -> membership.onConfigurationChanged(change);
+            case Effect.MembershipChanged change -> membership.onChanged(change);
+            case Effect.MembershipChangeRejected rejected -> membership.onRejected(rejected);
+        }
     }
 
-    @Override
-    public void send(Effect.Send effect) {
-        transport.send(effect.to(), effect.message());
-    }
-
-    @Override
-    public void hangUp(Effect.PeerDistrusted effect) {
-        transport.hangUp(effect.peer(), effect.reason());
-    }
-
-    @Override
-    public void apply(Effect.Apply effect) {
+    private void apply(Effect.Apply effect) {
         // Mostly there are none; when a client repeats all it sent there may be thousands.
         Set<Long> duplicates = effect.duplicates().isEmpty() ? Set.of() : new HashSet<>(effect.duplicates());
         List<Entry> commands = new ArrayList<>(effect.entries().size());
@@ -234,23 +242,7 @@ final class RaftLoop implements Runnable, Effect.Executor {
         effect.entries().forEach(proposals::complete);
     }
 
-    @Override
-    public void rejectProposal(Effect.ProposalRejected effect) {
-        proposals.reject(effect.id(), new ProposalResult.NotDone(effect.rejection(), effect.leader()));
-    }
-
-    @Override
-    public void completeRead(Effect.ReadReady effect) {
-        reads.end(effect.readId(), new ReadResult.Ready(effect.readIndex()));
-    }
-
-    @Override
-    public void rejectRead(Effect.ReadRejected effect) {
-        reads.end(effect.readId(), new ReadResult.NotLeader(effect.leader()));
-    }
-
-    @Override
-    public void takeSnapshot(Effect.TakeSnapshot effect) {
+    private void takeSnapshot(Effect.TakeSnapshot effect) {
         machine.capture().whenComplete((captured, failed) -> {
             if (failed == null) {
                 snapshots.write(effect, captured);
@@ -264,23 +256,7 @@ final class RaftLoop implements Runnable, Effect.Executor {
         });
     }
 
-    @Override
-    public void compactLog(Effect.CompactLog effect) {
-        disk.compactThrough(effect.throughIndex());
-    }
-
-    @Override
-    public void readSnapshotChunk(Effect.ReadSnapshotChunk effect) {
-        snapshots.readChunk(effect);
-    }
-
-    @Override
-    public void writeSnapshotChunk(Effect.WriteSnapshotChunk effect) {
-        disk.storeSnapshotChunk(effect);
-    }
-
-    @Override
-    public void restoreStateMachine(Effect.RestoreStateMachine effect) {
+    private void restoreStateMachine(Effect.RestoreStateMachine effect) {
         LOG.atInfo()
                 .addKeyValue("last", effect.snapshot().last())
                 .addKeyValue("bytes", effect.snapshot().sizeBytes())
@@ -307,33 +283,12 @@ final class RaftLoop implements Runnable, Effect.Executor {
         }
     }
 
-    @Override
-    public void roleChanged(Effect.RoleChanged effect) {
+    private void roleChanged(Effect.RoleChanged effect) {
         roleLog.onChange(effect);
         if (effect.role() != RoleName.LEADER) {
             leadershipLost = true;
             machine.onFollowing(effect.term(), effect.leader());
         }
         listener.onRoleChanged(effect.role(), effect.term(), effect.leader());
-    }
-
-    @Override
-    public void leaderReady(Effect.LeaderReady effect) {
-        machine.onLeading(effect.term());
-    }
-
-    @Override
-    public void configurationChanged(Effect.ConfigurationChanged effect) {
-        membership.onConfigurationChanged(effect);
-    }
-
-    @Override
-    public void membershipChanged(Effect.MembershipChanged effect) {
-        membership.onChanged(effect);
-    }
-
-    @Override
-    public void rejectMembershipChange(Effect.MembershipChangeRejected effect) {
-        membership.onRejected(effect);
     }
 }

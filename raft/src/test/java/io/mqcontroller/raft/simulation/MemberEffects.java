@@ -6,7 +6,7 @@ import io.mqcontroller.raft.core.Message;
 import io.mqcontroller.raft.core.RoleName;
 
 /** Carries out the effects of a member's core: on its disk, its state machine and the network, and towards clients. */
-final class MemberEffects implements Effect.Executor {
+final class MemberEffects {
     private final SimNode node;
     private final Simulation simulation;
     private final SimDisk disk;
@@ -36,13 +36,30 @@ final class MemberEffects implements Effect.Executor {
         return candidacies;
     }
 
-    @Override
-    public void persist(Effect.Persist effect) {
-        disk.persist(effect);
+    void execute(Effect effect) {
+        switch (effect) {
+            case Effect.Persist write -> disk.persist(write);
+            case Effect.Send send -> send(send);
+            case Effect.PeerDistrusted distrusted -> throw new AssertionError(distrusted);
+            case Effect.Apply apply -> apply(apply);
+            case Effect.ProposalRejected rejected -> requests.reject(rejected);
+            case Effect.ReadReady ready -> requests.complete(ready, state);
+            case Effect.ReadRejected rejected -> requests.reject(rejected);
+            case Effect.TakeSnapshot snapshot -> takeSnapshot(snapshot);
+            case Effect.CompactLog compaction -> disk.compactThrough(compaction.throughIndex());
+            case Effect.ReadSnapshotChunk chunk -> disk.readChunk(chunk);
+            case Effect.WriteSnapshotChunk chunk -> disk.writeChunk(chunk);
+            case Effect.RestoreStateMachine restore -> restoreStateMachine(restore);
+            case Effect.RoleChanged change -> roleChanged(change);
+            case Effect.LeaderReady ready -> leaderReady(ready);
+            case Effect.ConfigurationChanged change -> configurationChanged(change);
+            case Effect.MembershipChanged _ -> simulation.count(Counter.MEMBERSHIP_CHANGES_DONE);
+            case Effect.MembershipChangeRejected rejected ->
+                simulation.membership().onRejected(rejected);
+        }
     }
 
-    @Override
-    public void send(Effect.Send effect) {
+    private void send(Effect.Send effect) {
         if (effect.message() instanceof Message.TimeoutNow
                 && node.status().health().impaired()
                 && disk.isSlow()
@@ -53,13 +70,7 @@ final class MemberEffects implements Effect.Executor {
     }
 
     /** Members that follow the protocol never give a leader cause for it. */
-    @Override
-    public void hangUp(Effect.PeerDistrusted effect) {
-        throw new AssertionError(effect);
-    }
-
-    @Override
-    public void apply(Effect.Apply effect) {
+    private void apply(Effect.Apply effect) {
         for (Entry entry : effect.entries()) {
             boolean duplicate = effect.duplicates().contains(entry.index());
             state.apply(entry, duplicate);
@@ -70,23 +81,7 @@ final class MemberEffects implements Effect.Executor {
         }
     }
 
-    @Override
-    public void rejectProposal(Effect.ProposalRejected effect) {
-        requests.reject(effect);
-    }
-
-    @Override
-    public void completeRead(Effect.ReadReady effect) {
-        requests.complete(effect, state);
-    }
-
-    @Override
-    public void rejectRead(Effect.ReadRejected effect) {
-        requests.reject(effect);
-    }
-
-    @Override
-    public void takeSnapshot(Effect.TakeSnapshot effect) {
+    private void takeSnapshot(Effect.TakeSnapshot effect) {
         if (effect.position().index() != state.appliedIndex()) {
             throw new AssertionError(
                     "snapshot of " + effect.position() + " is asked for with " + state.appliedIndex() + " applied");
@@ -95,23 +90,7 @@ final class MemberEffects implements Effect.Executor {
         simulation.count(Counter.SNAPSHOTS_TAKEN);
     }
 
-    @Override
-    public void compactLog(Effect.CompactLog effect) {
-        disk.compactThrough(effect.throughIndex());
-    }
-
-    @Override
-    public void readSnapshotChunk(Effect.ReadSnapshotChunk effect) {
-        disk.readChunk(effect);
-    }
-
-    @Override
-    public void writeSnapshotChunk(Effect.WriteSnapshotChunk effect) {
-        disk.writeChunk(effect);
-    }
-
-    @Override
-    public void restoreStateMachine(Effect.RestoreStateMachine effect) {
+    private void restoreStateMachine(Effect.RestoreStateMachine effect) {
         if (!disk.canRestore()) {
             simulation.count(Counter.DISK_FAILURES);
             throw new MemberLoop.Crashed();
@@ -120,8 +99,7 @@ final class MemberEffects implements Effect.Executor {
         simulation.count(Counter.SNAPSHOTS_RESTORED);
     }
 
-    @Override
-    public void roleChanged(Effect.RoleChanged effect) {
+    private void roleChanged(Effect.RoleChanged effect) {
         if (effect.role() == RoleName.LEADER) {
             simulation.onNewLeader(node);
         } else {
@@ -130,15 +108,13 @@ final class MemberEffects implements Effect.Executor {
         }
     }
 
-    @Override
-    public void leaderReady(Effect.LeaderReady effect) {
+    private void leaderReady(Effect.LeaderReady effect) {
         if (node.status().role() != RoleName.LEADER || node.status().term() != effect.term()) {
             throw new AssertionError("ready to lead term " + effect.term() + " as " + node.status());
         }
     }
 
-    @Override
-    public void configurationChanged(Effect.ConfigurationChanged effect) {
+    private void configurationChanged(Effect.ConfigurationChanged effect) {
         if (effect.index() < configurationIndex) {
             simulation.count(Counter.CONFIGURATIONS_TAKEN_BACK);
         }
@@ -146,15 +122,5 @@ final class MemberEffects implements Effect.Executor {
         if (node.status().role() == RoleName.LEADER && effect.configuration().isJoint()) {
             simulation.onVotersChange(node, effect.configuration());
         }
-    }
-
-    @Override
-    public void membershipChanged(Effect.MembershipChanged effect) {
-        simulation.count(Counter.MEMBERSHIP_CHANGES_DONE);
-    }
-
-    @Override
-    public void rejectMembershipChange(Effect.MembershipChangeRejected effect) {
-        simulation.membership().onRejected(effect);
     }
 }

@@ -164,7 +164,7 @@ final class MemberLoop {
             throw new Crashed();
         }
         simulation.note(node.id().value(), effect);
-        effect.executeWith(executor);
+        executor.execute(effect);
         simulation.invariants().onEffect(node, effect);
     }
 }

@@ -13,6 +13,9 @@ import org.jspecify.annotations.NullMarked;
 /** Encodes the requests and responses by which a slave follows one table. A later release may append fields. */
 @NullMarked
 public final class EntryProtocol {
+    /** The name of the table with the passwords. */
+    public static final String USERS = "users";
+
     private EntryProtocol() {}
 
     /**

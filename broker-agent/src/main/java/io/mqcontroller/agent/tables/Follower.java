@@ -11,6 +11,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public interface Follower {
+    /** The changes that a follower gets or offers in one request end after this size. */
+    int PAGE_BYTES = 1 << 20;
+
     /**
      * May wait for the disk. For one thread at a time.
      *

@@ -57,7 +57,7 @@ public final class OffsetFeed {
             LongSupplier histories,
             SharedLedger slaves,
             Runnable wake) {
-        offsets = new OffsetChanges(table, histories, TableLedger.PAGE_BYTES, MAX_GONE);
+        offsets = new OffsetChanges(table, histories, Follower.PAGE_BYTES, MAX_GONE);
         this.slaves = slaves;
         this.wake = wake;
     }

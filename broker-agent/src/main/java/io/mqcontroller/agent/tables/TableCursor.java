@@ -72,7 +72,7 @@ public final class TableCursor {
         int bytes = 0;
         for (TableEntry theirs : changes) {
             TableEntry own = replica.entry(theirs.key());
-            if (bytes < TableLedger.PAGE_BYTES && own.stamp() > theirs.stamp() && offered.add(own.key())) {
+            if (bytes < Follower.PAGE_BYTES && own.stamp() > theirs.stamp() && offered.add(own.key())) {
                 newer.add(own);
                 bytes += own.size();
             }

@@ -18,7 +18,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class TableLedger {
-    static final int PAGE_BYTES = 1 << 20;
     static final int KEPT_DELETIONS = 20_000;
     private static final int BUCKETS = 512;
 
@@ -133,7 +132,7 @@ final class TableLedger {
         int bytes = 0;
         for (Map.Entry<Long, TableEntry> change :
                 order.tailMap(request.known().number(), false).entrySet()) {
-            if (bytes >= PAGE_BYTES) {
+            if (bytes >= Follower.PAGE_BYTES) {
                 return new EntryProtocol.Page(
                         new Revision(history, change.getKey() - 1), List.of(), entries, false, false);
             }
@@ -149,7 +148,7 @@ final class TableLedger {
         int bytes = 0;
         for (int bucket = 0; bucket < BUCKETS; bucket++) {
             if (digests[bucket] != theirs.get(bucket)) {
-                if (bytes >= PAGE_BYTES) {
+                if (bytes >= Follower.PAGE_BYTES) {
                     return new EntryProtocol.Page(Revision.NONE, different, entries, false, wantsNewer);
                 }
                 different.add(bucket);

@@ -34,9 +34,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class AdminRequestGuard implements RequestPipeline {
-    /** The replicated table with the passwords. */
-    public static final String USERS = "users";
-
     private static final String SIGN =
             "sign it as a super user, or with the broker's innerClientAuthenticationCredentials (conf/tools.yml)";
 
@@ -146,7 +143,8 @@ public final class AdminRequestGuard implements RequestPipeline {
         }
         try {
             byte[] body = Objects.requireNonNullElse(request.getBody(), new byte[0]);
-            return EntryProtocol.Request.parse(body).table().equals(USERS) && !credentials.haveSigned(request);
+            return EntryProtocol.Request.parse(body).table().equals(EntryProtocol.USERS)
+                    && !credentials.haveSigned(request);
         } catch (IOException rejectedByItsProcessor) {
             return false;
         }

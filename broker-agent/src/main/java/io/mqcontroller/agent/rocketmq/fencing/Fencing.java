@@ -1,8 +1,8 @@
 package io.mqcontroller.agent.rocketmq.fencing;
 
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
-import io.mqcontroller.agent.rocketmq.positions.ProgressSync;
 import io.mqcontroller.agent.rocketmq.positions.ServicePositions;
+import io.mqcontroller.agent.rocketmq.positions.SyncedServices;
 import io.mqcontroller.agent.spi.WritePermit;
 import java.util.function.Consumer;
 import org.apache.rocketmq.broker.BrokerController;
@@ -18,7 +18,7 @@ public record Fencing(
      * @param toggleServices starts or stops RocketMQ's services
      */
     public static Fencing of(BrokerController broker, WritePermit permit, Consumer<Boolean> toggleServices) {
-        ProgressSync.addTo(broker);
+        SyncedServices.addTo(broker);
         WritesInProgress writes = new WritesInProgress(permit);
         ServicePositions positions = new ServicePositions(broker, StoreInternals.innermost(broker.getMessageStore()));
         return new Fencing(permit, writes, positions, new MasterServices(broker, toggleServices, writes, positions));

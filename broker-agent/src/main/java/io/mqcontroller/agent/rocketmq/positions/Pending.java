@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.positions;
 
+import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.jspecify.annotations.NullMarked;
 
@@ -12,6 +13,23 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record Pending(long logPosition, String cause, long untilWallMs) {
     public static final Pending NONE = new Pending(Long.MAX_VALUE, "nothing", 0);
+
+    /**
+     * Names the oldest timed or delayed messages.
+     *
+     * @param timely is less than three days overdue
+     * @param overdue is more overdue than that; it may be missing if it does not lie before the other
+     */
+    public record Oldest(Pending timely, Pending overdue) {
+        /** A message that cannot be delivered must not fill the disk. */
+        static final long MAX_OVERDUE_MS = TimeUnit.DAYS.toMillis(3);
+
+        static final Oldest NONE = new Oldest(Pending.NONE, Pending.NONE);
+
+        Oldest orEarlier(Oldest other) {
+            return new Oldest(timely.orEarlier(other.timely), overdue.orEarlier(other.overdue));
+        }
+    }
 
     static Pending timed(long logPosition, long untilWallMs) {
         return new Pending(logPosition, "a timed message", untilWallMs);

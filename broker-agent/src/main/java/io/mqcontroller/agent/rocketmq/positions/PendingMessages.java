@@ -1,8 +1,8 @@
 package io.mqcontroller.agent.rocketmq.positions;
 
 import io.mqcontroller.agent.rocketmq.pops.PopRecords;
+import io.mqcontroller.agent.rocketmq.positions.Pending.Oldest;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.rocketmq.broker.BrokerController;
@@ -18,28 +18,11 @@ import org.apache.rocketmq.store.queue.CqUnit;
 
 /** Finds the messages that the timer, the delay levels and pop revival have yet to read from the commit log. */
 public final class PendingMessages {
-    /** A message that cannot be delivered must not fill the disk. */
-    static final long MAX_OVERDUE_MS = TimeUnit.DAYS.toMillis(3);
-
     private static final long CHECKPOINT = MessageExtBrokerInner.tagsString2tagsCode(PopAckConstants.CK_TAG);
 
     private final BrokerController broker;
     private final DefaultMessageStore store;
     private final Supplier<Optional<TimerScheduler>> timer;
-
-    /**
-     * Names the oldest timed or delayed messages.
-     *
-     * @param timely is less than three days overdue
-     * @param overdue is more overdue than that; it may be missing if it does not lie before the other
-     */
-    public record Oldest(Pending timely, Pending overdue) {
-        static final Oldest NONE = new Oldest(Pending.NONE, Pending.NONE);
-
-        Oldest orEarlier(Oldest other) {
-            return new Oldest(timely.orEarlier(other.timely), overdue.orEarlier(other.overdue));
-        }
-    }
 
     PendingMessages(BrokerController broker, DefaultMessageStore store, Supplier<Optional<TimerScheduler>> timer) {
         this.broker = broker;
@@ -75,7 +58,7 @@ public final class PendingMessages {
         long dueMs = delays.computeDeliverTimestamp(level, storedMs);
         // The queue's beginning follows a deletion only after some seconds. A full disk must not wait for that.
         boolean deleted = entry.getPos() < store.getMinPhyOffset();
-        return deleted || (storedMs > 0 && dueMs < nowWallMs - MAX_OVERDUE_MS)
+        return deleted || (storedMs > 0 && dueMs < nowWallMs - Oldest.MAX_OVERDUE_MS)
                 ? new Oldest(Pending.NONE, new Pending(entry.getPos(), "an overdue message of delay level " + level, 0))
                 : new Oldest(new Pending(entry.getPos(), "a message of delay level " + level, dueMs), Pending.NONE);
     }

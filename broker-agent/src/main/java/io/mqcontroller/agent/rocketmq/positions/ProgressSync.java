@@ -2,10 +2,7 @@ package io.mqcontroller.agent.rocketmq.positions;
 
 import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.jobs.Wait;
-import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
-import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
-import io.mqcontroller.agent.runtime.Clock;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -13,13 +10,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
-import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.ConfigManager;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.MappedFileQueue;
-import org.apache.rocketmq.store.timer.TimerMessageStore;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -57,18 +52,6 @@ public final class ProgressSync {
     ProgressSync(DefaultMessageStore store, LongConsumer syncUpTo) {
         this.syncUpTo = syncUpTo;
         this.store = store;
-    }
-
-    /** To be called when the broker has loaded its metadata, and has not loaded its store yet. */
-    public static void addTo(BrokerController broker) {
-        ProgressSync sync = new ProgressSync(StoreInternals.innermost(broker.getMessageStore()));
-        ServiceInternals.replaceDelayLevels(
-                broker, new DelayLevels(broker, sync, System::currentTimeMillis, Clock::monotonicMs));
-        SyncedOffsets.addTo(broker, sync);
-        TimerMessageStore timer = broker.getTimerMessageStore();
-        if (timer != null) {
-            ServiceInternals.replaceCheckpoint(broker, SyncedCheckpoint.addTo(timer, sync));
-        }
     }
 
     /** Passes on an encoded table. RocketMQ holds a table's monitor only to persist it, and keeps the old file if it gets null. */

@@ -3,7 +3,7 @@ package io.mqcontroller.agent.rocketmq.positions;
 import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
-import io.mqcontroller.agent.rocketmq.positions.PendingMessages.Oldest;
+import io.mqcontroller.agent.rocketmq.positions.Pending.Oldest;
 import io.mqcontroller.agent.rocketmq.positions.TimerFiles.Entry;
 import io.mqcontroller.agent.rocketmq.tables.TimerLookahead;
 import io.mqcontroller.agent.runtime.Clock;
@@ -252,7 +252,7 @@ public final class TimerScheduler {
         long settledMs = settledUntilMs();
         // The slack leaves time to sync and to replicate a copy before its original is deleted.
         long passedMs = settledMs - slots.slackMs();
-        long overdueMs = clock.getAsLong() - PendingMessages.MAX_OVERDUE_MS;
+        long overdueMs = clock.getAsLong() - Oldest.MAX_OVERDUE_MS;
         long logBegin = queue.store().getMinPhyOffset();
         missedRolls.onReadTime(settledMs, passedByMasterMs(settledMs));
         Pending timely = Pending.timed(unscheduled == TimerQueue.NO_ENTRY ? dispatched : unscheduled, 0)

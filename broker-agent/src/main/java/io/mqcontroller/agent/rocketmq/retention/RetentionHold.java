@@ -2,7 +2,7 @@ package io.mqcontroller.agent.rocketmq.retention;
 
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.mqcontroller.agent.rocketmq.positions.Pending;
-import io.mqcontroller.agent.rocketmq.positions.PendingMessages.Oldest;
+import io.mqcontroller.agent.rocketmq.positions.Pending.Oldest;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.rocketmq.store.DefaultMessageStore;

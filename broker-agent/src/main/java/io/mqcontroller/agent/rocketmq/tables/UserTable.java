@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
-import io.mqcontroller.agent.rocketmq.authentication.AdminRequestGuard;
+import io.mqcontroller.agent.tables.EntryProtocol;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +29,7 @@ final class UserTable extends AuthTable<UserInfo> {
 
     @Override
     public String name() {
-        return AdminRequestGuard.USERS;
+        return EntryProtocol.USERS;
     }
 
     @Override

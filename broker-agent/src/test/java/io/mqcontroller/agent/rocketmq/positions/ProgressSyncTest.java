@@ -58,7 +58,7 @@ class ProgressSyncTest extends BrokerScenario {
         TimerMessageStore timer = new TimerMessageStore(
                 store, store.getMessageStoreConfig(), new TimerCheckpoint(file.toString()), null, null);
         broker.setTimerMessageStore(timer);
-        ProgressSync.addTo(broker);
+        SyncedServices.addTo(broker);
         broker.setTimerMessageStore(null);
 
         assertFileFollowsLog(
@@ -89,7 +89,7 @@ class ProgressSyncTest extends BrokerScenario {
     @Test
     void theDelayLevelsStoreOnlyWhatTheyHadDeliveredBeforeTheSync() throws Exception {
         ScheduleMessageService stock = broker.getScheduleMessageService();
-        ProgressSync.addTo(broker);
+        SyncedServices.addTo(broker);
         ScheduleMessageService delays = broker.getScheduleMessageService();
 
         assertFileFollowsLog(queueOffset -> delays.getOffsetTable().put(1, queueOffset), delays::persist, () -> {
@@ -105,7 +105,7 @@ class ProgressSyncTest extends BrokerScenario {
         ConsumerOffsetManager stock = broker.getConsumerOffsetManager();
         stock.commitOffset("test", "g", "t", 0, 7);
         stock.commitOffset("test", "%LMQ%g", "%LMQ%t", 0, 8);
-        ProgressSync.addTo(broker);
+        SyncedServices.addTo(broker);
         ConsumerOffsetManager offsets = broker.getConsumerOffsetManager();
         appendUnsynced();
 
@@ -123,7 +123,7 @@ class ProgressSyncTest extends BrokerScenario {
     void withOffsetsInRocksDbOnlyTheCommitsOfServicesWait(String key) throws Exception {
         useBrokerWith("storeType=defaultRocksDB", key);
         assertTrue(broker.initializeMetadata());
-        ProgressSync.addTo(broker);
+        SyncedServices.addTo(broker);
         ConsumerOffsetManager offsets = broker.getConsumerOffsetManager();
         for (String group : List.of(CHECKER, PopAckConstants.REVIVE_GROUP)) {
             for (long queueOffset : List.of(0L, 1L)) {

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -206,13 +207,18 @@ class LayersTest {
 
     /** A timeout of RocketMQ's synchronous call closes the connection that all calls to that broker share. */
     @Test
-    void onlyThePeerClientCallsOtherBrokers() {
+    void onlyThePeerClientCallsOtherBrokersAndNameServers() {
         noClasses()
                 .that()
                 .doNotHaveSimpleName("Peers")
                 .should()
                 .callMethodWhere(target(owner(nameMatching(".*\\.(Netty)?RemotingClient")))
                         .and(target(nameMatching("invoke.*"))))
+                .check(CLASSES);
+        noClasses()
+                .should()
+                .accessTargetWhere(JavaAccess.Predicates.target(owner(nameMatching(".*\\.BrokerOuterAPI")))
+                        .and(JavaAccess.Predicates.target(nameMatching("(?!getRemotingClient$).*"))))
                 .check(CLASSES);
     }
 

@@ -205,7 +205,6 @@ final class AgentAssembly {
         agent.start();
         if (Feature.WARM_UP.isAvailable()) {
             JobKind.WARM_UP.execute(new PromotionWarmUp(
-                    broker.getBrokerOuterAPI(),
                     peers,
                     ownAddress.get(),
                     store.logOf(ownAddress.get()),

@@ -1,22 +1,20 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import io.mqcontroller.agent.rocketmq.peers.NameServers;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.rocketmq.broker.BrokerController;
-import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.common.MixAll;
-import org.apache.rocketmq.remoting.exception.RemotingException;
-import org.apache.rocketmq.remoting.protocol.body.BrokerMemberGroup;
 
 /** The other brokers of this broker's group, as the name servers tell them to clients. */
 public final class GroupMembers {
-    private final BrokerController broker;
+    private final NameServers nameServers;
     private final Supplier<String> ownAddress;
 
     public GroupMembers(BrokerController broker, Supplier<String> ownAddress) {
-        this.broker = broker;
+        nameServers = new NameServers(broker);
         this.ownAddress = ownAddress;
     }
 
@@ -39,16 +37,10 @@ public final class GroupMembers {
 
     /** By their ids there; none if the name servers don't answer. */
     private Map<Long, String> byId() {
-        BrokerConfig config = broker.getBrokerConfig();
         try {
-            BrokerMemberGroup members = broker.getBrokerOuterAPI()
-                    .syncBrokerMemberGroup(
-                            config.getBrokerClusterName(), config.getBrokerName(), config.isCompatibleWithOldNameSrv());
-            return members == null ? Map.of() : members.getBrokerAddrs();
+            return nameServers.groupMembers();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return Map.of();
-        } catch (RemotingException notNow) {
             return Map.of();
         }
     }

@@ -3,7 +3,8 @@ package io.mqcontroller.agent.rocketmq.warmup;
 import io.mqcontroller.agent.rocketmq.log.MasterLog;
 import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
 import io.mqcontroller.agent.rocketmq.peers.Peers;
-import org.apache.rocketmq.broker.out.BrokerOuterAPI;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -13,15 +14,16 @@ import org.jspecify.annotations.NullMarked;
  * @param ownLog this broker's commit log, read through its port
  */
 @NullMarked
-public record PromotionWarmUp(BrokerOuterAPI client, Peers peers, String ownAddress, MasterLog ownLog, boolean secured)
-        implements Runnable {
+public record PromotionWarmUp(Peers peers, String ownAddress, MasterLog ownLog, boolean secured) implements Runnable {
+    private static final long TIMEOUT_MS = 3_000;
 
     @Override
     public void run() {
         try {
             JsonWarmUp.run();
             ownLog.leads();
-            client.getAllDelayOffset(ownAddress);
+            RemotingCommand delays = RemotingCommand.createRequestCommand(RequestCode.GET_ALL_DELAY_OFFSET, null);
+            Peers.bodyOf(ownAddress, Peers.await(peers.call(ownAddress, delays, TIMEOUT_MS)));
             ownLog.epochs();
             ownLog.holds(0, new byte[1]);
             RequestWarmUp.initializeClasses();

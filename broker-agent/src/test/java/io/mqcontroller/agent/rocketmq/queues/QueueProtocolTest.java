@@ -36,10 +36,15 @@ class QueueProtocolTest {
 
         Deletions.Page deletions = new Deletions.Page(7, true, 8, List.of(new Deletion(QUEUE.subject(), 9)));
         QueueProtocol.States response = new QueueProtocol.States(
-                1, 2, 3, 4, new QueueChanges.Page(cursor, true, Map.of(QUEUE, new QueueState(true, 7, 8, 9, 10))), Optional.of(deletions));
+                1,
+                2,
+                3,
+                4,
+                new QueueChanges.Page(cursor, true, Map.of(QUEUE, new QueueState(true, 7, 8, 9, 10))),
+                Optional.of(deletions));
         assertBytes(
-                longs(1, 2, 3, 4, 5, 6) + "01" + "00000001" + QUEUE_BYTES + "01" + longs(7, 8, 9, 10) + "01" + longs(7) + "01" + longs(8) + "00000001"
-                        + QUEUE_BYTES + longs(9),
+                longs(1, 2, 3, 4, 5, 6) + "01" + "00000001" + QUEUE_BYTES + "01" + longs(7, 8, 9, 10) + "01" + longs(7)
+                        + "01" + longs(8) + "00000001" + QUEUE_BYTES + longs(9),
                 response,
                 response::write,
                 QueueProtocol.States::read);

@@ -6,7 +6,10 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Numbers from metrics in Prometheus' text format. */
+/**
+ * Reads numbers from metrics in Prometheus' text format, for which its Java client has no parser. Controllers of 0.7.0 report their
+ * fsync latency and their limit of open files in no other form.
+ */
 final class MetricsText {
     private static final Pattern BUCKET = Pattern.compile("(\\w+)_bucket\\{le=\"([^\"]+)\"} (\\S+)");
 

@@ -19,7 +19,7 @@
   <dependencies>
     <dependency><groupId>io.mqcontroller</groupId><artifactId>mqcontroller-proto</artifactId></dependency>
 
-    <!-- Apache's broker, for the package rocketmq only; the broker that runs brings its own. Without what they depend on, which
+    <!-- Apache's broker, to compile against; the broker that runs brings its own. Without what they depend on, which
          would come into the versions of our own libraries. Netty and RocksDB are ours here: a few signatures name their
          types, and those are the same in the broker's versions. -->
     <dependency>
@@ -179,15 +179,15 @@
               <relocations>
                 <relocation>
                   <pattern>com.google.protobuf</pattern>
-                  <shadedPattern>io.mqcontroller.agent.protobuf</shadedPattern>
+                  <shadedPattern>io.mqcontroller.agent.shaded.protobuf</shadedPattern>
                 </relocation>
                 <relocation>
                   <pattern>org.apache.commons.io</pattern>
-                  <shadedPattern>io.mqcontroller.agent.commonsio</shadedPattern>
+                  <shadedPattern>io.mqcontroller.agent.shaded.commonsio</shadedPattern>
                 </relocation>
                 <relocation>
                   <pattern>org.apache.commons.text</pattern>
-                  <shadedPattern>io.mqcontroller.agent.commonstext</shadedPattern>
+                  <shadedPattern>io.mqcontroller.agent.shaded.commonstext</shadedPattern>
                 </relocation>
               </relocations>
               <transformers>

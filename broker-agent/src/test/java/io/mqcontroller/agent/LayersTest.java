@@ -1,5 +1,9 @@
 package io.mqcontroller.agent;
 
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import com.tngtech.archunit.core.domain.JavaClass;
+import java.io.IOException;
+import java.util.Arrays;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
@@ -27,13 +31,20 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Checks which packages may use which: the core uses values only, and no lower package uses a higher one. */
+/** Checks which packages may use which: the pure ones use values only, and no lower package uses a higher one. */
 @Tag("extended")
 class LayersTest {
     private static final String ROOT = "io.mqcontroller.agent.";
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("io.mqcontroller.agent");
+
+    private static final String[] PURE = {ROOT + "core..", ROOT + ".decide"};
+
+    /** Each may use only those after it. */
+    private static final List<String> SUBJECTS = List.of(
+            "boot", "truncated", "clients", "health", "role", "retention", "replication", "queues", "services", "log", "metadata", "companion",
+            "addresses", "kubernetes", "peers", "config", "compat", "runtime", "store", "jobs", "core");
 
     /** An asynchronous stage without an executor gets a new thread on a machine with two cores. */
     private static final Pattern MAKES_THREAD_OR_SLEEPS = Pattern.compile(String.join(
@@ -45,13 +56,13 @@ class LayersTest {
             "java\\.util\\.concurrent\\.Completa\\w+\\.\\w+Async\\((?!.*Executor).*"));
 
     @Test
-    void theCoreImportsOnlyJavaItselfAndTheParsersOfKeys() {
+    void thePurePackagesImportOnlyJavaEachOtherAndTheParsersOfKeys() {
         classes()
                 .that()
-                .resideInAPackage(ROOT + "core..")
+                .resideInAnyPackage(PURE)
                 .should()
                 .onlyDependOnClassesThat(
-                        resideInAnyPackage("java..", "org.jspecify..", ROOT + "core..")
+                        resideInAnyPackage("java..", "org.jspecify..").or(resideInAnyPackage(PURE))
                                 .or(
                                         nameMatching(
                                                 "io\\.mqcontroller\\.proto\\.config\\.(Setting.*|ValueType|ReplicationTlsMode|PeerProfile|Addresses|ConfigFile)|\\[L.*Setting.*")))
@@ -59,10 +70,10 @@ class LayersTest {
     }
 
     @Test
-    void theCoreHasNoClockChanceThreadOrFuture() {
+    void thePurePackagesHaveNoClockChanceThreadOrFuture() {
         noClasses()
                 .that()
-                .resideInAPackage(ROOT + "core..")
+                .resideInAnyPackage(PURE)
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching(
@@ -70,7 +81,7 @@ class LayersTest {
                 .check(CLASSES);
         noClasses()
                 .that()
-                .resideInAPackage(ROOT + "core..")
+                .resideInAnyPackage(PURE)
                 .should()
                 .callMethod(System.class, "nanoTime")
                 .orShould()
@@ -82,70 +93,44 @@ class LayersTest {
 
     @Test
     void arrowsPointDownward() {
-        classes()
-                .that()
-                .resideInAPackage(ROOT + "spi..")
-                .should()
-                .onlyDependOnClassesThat()
-                .resideInAnyPackage("java..", "org.jspecify..", ROOT + "core..", ROOT + "spi..")
-                .check(CLASSES);
-        noClasses()
-                .that()
-                .resideInAnyPackage(ROOT + "runtime..", ROOT + "truncation..", ROOT + "kubernetes..", ROOT + "probes..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(ROOT + "rocketmq..", "org.apache..", "io.netty..", "org.slf4j..")
-                .check(CLASSES);
-    }
-
-    /** Each package of the binding may use those after it in this list; the classes at its top wire them together. */
-    @Test
-    void arrowsPointDownwardInTheBinding() {
-        List<String> layers = Stream.of(
-                        "",
-                        ".process",
-                        ".routes",
-                        ".warmup",
-                        ".resend",
-                        ".consumers",
-                        ".order",
-                        ".forwarding",
-                        ".health",
-                        ".fencing",
-                        ".replication",
-                        ".retention",
-                        ".positions",
-                        ".transactions",
-                        ".pops",
-                        ".compaction",
-                        ".queues",
-                        ".comparison",
-                        ".log",
-                        ".tables",
-                        ".authentication",
-                        ".link",
-                        ".state",
-                        ".peers",
-                        ".config",
-                        ".logging",
-                        ".compat")
-                .map(name -> ROOT + "rocketmq" + name)
-                .toList();
-        classes()
-                .that()
-                .resideInAPackage(ROOT + "rocketmq..")
-                .should()
-                .resideInAnyPackage(layers.toArray(String[]::new))
-                .check(CLASSES);
-        for (int i = 1; i < layers.size(); i++) {
+        String[] subjects = SUBJECTS.stream().map(name -> ROOT + name + "..").toArray(String[]::new);
+        classes().should().resideInAnyPackage(subjects).check(CLASSES);
+        for (int i = 1; i < subjects.length; i++) {
             noClasses()
                     .that()
-                    .resideInAPackage(layers.get(i))
+                    .resideInAPackage(subjects[i])
                     .should()
                     .dependOnClassesThat()
-                    .resideInAnyPackage(layers.subList(0, i).toArray(String[]::new))
+                    .resideInAnyPackage(Arrays.copyOf(subjects, i))
                     .check(CLASSES);
         }
+    }
+
+    @Test
+    void noPackageDependsOnItselfThroughOthers() {
+        slices().matching(ROOT + "(**)").should().beFreeOfCycles().check(CLASSES);
+    }
+
+    @Test
+    void theDesignPageListsTheSubjectsInTheirOrder() throws IOException {
+        List<String> listed = Pattern.compile("(?m)^([a-z]+)/ ")
+                .matcher(Files.readString(Path.of("../docs/design/agent.md")))
+                .results()
+                .map(line -> line.group(1))
+                .toList();
+        assertEquals(SUBJECTS, listed);
+    }
+
+    /** The compatibility check relies on that, and does not link the first two. */
+    @Test
+    void somePackagesKnowNoBroker() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(ROOT + "runtime..", ROOT + "kubernetes..", ROOT + "truncated", ROOT + "health.probes")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("org.apache..", "io.netty..", "org.slf4j..")
+                .check(CLASSES);
     }
 
     /** That getter tells RocketMQ's cleaner to wait for pending messages, so it does not return the configured time. */
@@ -178,9 +163,9 @@ class LayersTest {
     /** The companion and the Job of the chart are other programs. The dispatcher and the deadlines of sends are woken by unparking. */
     @Test
     void onlyTheSchedulerMakesThreadsOrSleeps() {
-        String exempt = "jobs\\..*|(kubernetes\\.RollingRestart|rocketmq\\.process\\.CompanionMain"
-                + "|companion\\.(ClientPorts|ControllerKeepAlive|NameServerTunnel|StandstillWatch)"
-                + "|rocketmq\\.compat\\.DispatcherLoop)(\\$.*)?";
+        String exempt = "jobs\\.[A-Z].*|(kubernetes\\.RollingRestart"
+                + "|companion\\.(CompanionMain|ClientPorts|ControllerKeepAlive|NameServerTunnel|StandstillWatch)"
+                + "|compat\\.DispatcherLoop)(\\$.*)?";
         List<String> found = CLASSES.stream()
                 .filter(type -> !type.getName().substring(ROOT.length()).matches(exempt))
                 .flatMap(type -> type.getCodeUnits().stream())
@@ -198,10 +183,10 @@ class LayersTest {
     void theSchedulerKnowsNoBroker() {
         classes()
                 .that()
-                .resideInAPackage(ROOT + "jobs..")
+                .resideInAPackage(ROOT + "jobs")
                 .should()
                 .onlyDependOnClassesThat()
-                .resideInAnyPackage("java..", "org.jspecify..", ROOT + "jobs..", ROOT + "spi..", ROOT + "core..")
+                .resideInAnyPackage("java..", "org.jspecify..", ROOT + "jobs", ROOT + "core..")
                 .check(CLASSES);
     }
 
@@ -226,10 +211,10 @@ class LayersTest {
     void linkageKnowsClassFilesOnly() {
         classes()
                 .that()
-                .resideInAPackage(ROOT + "linkage..")
+                .resideInAPackage(ROOT + "compat.linkage")
                 .should()
                 .onlyDependOnClassesThat()
-                .resideInAnyPackage("java..", "org.jspecify..", ROOT + "linkage..")
+                .resideInAnyPackage("java..", "org.jspecify..", ROOT + "compat.linkage")
                 .check(CLASSES);
     }
 
@@ -250,18 +235,18 @@ class LayersTest {
                 .check(CLASSES);
     }
 
+    /** RocketMQ has a protobuf of its own, and the agent's lies under another name in its jar. */
     @Test
-    void theBindingSeesNoProtobuf() {
-        noClasses()
-                .that()
-                .resideInAPackage(ROOT + "rocketmq..")
-                .should()
-                .dependOnClassesThat(resideInAnyPackage("com.google..", "io.mqcontroller.proto..")
-                        .and(resideOutsideOfPackages(
-                                "io.mqcontroller.proto.config..",
-                                "io.mqcontroller.proto.files..",
-                                "io.mqcontroller.proto.log..")))
-                .check(CLASSES);
+    void noClassSeesBothRocketMqAndProtobuf() {
+        List<String> found = CLASSES.stream()
+                .filter(type -> uses(type, "org.apache.rocketmq.") && (uses(type, "com.google.") || uses(type, "io.mqcontroller.proto.controller.")))
+                .map(JavaClass::getName)
+                .toList();
+        assertEquals(List.of(), found);
+    }
+
+    private static boolean uses(JavaClass type, String prefix) {
+        return type.getDirectDependenciesFromSelf().stream().anyMatch(used -> used.getTargetClass().getName().startsWith(prefix));
     }
 
     @Test

@@ -1,10 +1,10 @@
 package io.mqcontroller.agent.companion;
 
+import io.mqcontroller.agent.core.replica.AgentListener;
 import io.mqcontroller.agent.jobs.Job;
 import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.runtime.Clock;
-import io.mqcontroller.agent.spi.AgentListener;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.companion;
 
+import io.mqcontroller.agent.peers.ProxyHeader;
 import io.mqcontroller.agent.runtime.Clock;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -4,7 +4,6 @@ import static io.mqcontroller.proto.config.Setting.Scope.LOCAL;
 import static io.mqcontroller.proto.config.Setting.Scope.SAME_ON_ALL;
 import static io.mqcontroller.proto.config.Setting.Trait.REQUIRED;
 
-import io.mqcontroller.agent.core.admission.ProducerTimeouts;
 import io.mqcontroller.proto.config.ReplicationTlsMode;
 import io.mqcontroller.proto.config.Setting;
 import io.mqcontroller.proto.config.SettingTable;

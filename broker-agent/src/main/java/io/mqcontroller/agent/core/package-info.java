@@ -1,6 +1,5 @@
 /**
- * The agent as a pure state machine, without its broker: {@code step(now, event) -> actions}. Has no thread, clock,
- * file or socket, so the code that runs inside a broker runs in the simulation. Imports {@code java.*} only; the one
- * thread that owns it is its driver's.
+ * Decides the agent's roles and leases as a pure state machine: {@code step(now, event) -> actions}. It has no thread, clock, file or
+ * socket, so the code that runs inside a broker also runs in the simulation.
  */
 package io.mqcontroller.agent.core;

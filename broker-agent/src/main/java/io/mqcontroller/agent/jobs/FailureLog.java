@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.jobs;
 
-import io.mqcontroller.agent.spi.AgentListener;
+import io.mqcontroller.agent.core.replica.AgentListener;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.SortedSet;

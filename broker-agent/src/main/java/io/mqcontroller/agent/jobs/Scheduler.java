@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.jobs;
 
-import io.mqcontroller.agent.spi.AgentListener;
+import io.mqcontroller.agent.core.replica.AgentListener;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;

@@ -2,13 +2,13 @@ package io.mqcontroller.agent.kubernetes;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import io.mqcontroller.agent.core.replica.AgentListener;
 import io.mqcontroller.agent.jobs.Job;
 import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.jobs.TaskQueue;
 import io.mqcontroller.agent.kubernetes.KubernetesApi.Resource;
 import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.MovingAddress;
-import io.mqcontroller.agent.spi.AgentListener;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.mqcontroller.agent.runtime;
 
 import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.AgentSettings;
-import io.mqcontroller.agent.core.admission.ProducerTimeouts;
+import io.mqcontroller.agent.core.ProducerTimeouts;
 import io.mqcontroller.proto.config.BrokerConf;
 import io.mqcontroller.proto.config.Setting;
 import io.mqcontroller.proto.config.SettingValues;

@@ -16,7 +16,7 @@ public final class Clock {
         return (System.nanoTime() - nanos) / NANOS_PER_MS;
     }
 
-    long nowMs() {
+    public long nowMs() {
         return msSince(originNanos);
     }
 

@@ -3,7 +3,6 @@ package io.mqcontroller.agent.runtime;
 import io.mqcontroller.agent.core.AgentAction;
 import io.mqcontroller.agent.core.AgentEvent;
 import io.mqcontroller.agent.core.ControllerAnswer;
-import io.mqcontroller.agent.spi.BrokerReplica;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.LeaderHint;
 import io.mqcontroller.proto.controller.RelayedTruncationRequest;

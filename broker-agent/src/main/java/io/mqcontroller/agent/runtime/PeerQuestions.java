@@ -4,7 +4,6 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.mqcontroller.agent.core.AckRule;
 import io.mqcontroller.agent.core.AgentAction;
 import io.mqcontroller.agent.core.AgentEvent;
-import io.mqcontroller.agent.spi.BrokerReplica;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.PeerConfirmReply;
 import io.mqcontroller.proto.controller.PeerConfirmRequest;

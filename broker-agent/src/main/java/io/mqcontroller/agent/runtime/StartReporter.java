@@ -1,8 +1,8 @@
 package io.mqcontroller.agent.runtime;
 
 import io.mqcontroller.agent.core.AgentKeys;
-import io.mqcontroller.agent.core.health.Work;
-import io.mqcontroller.agent.core.health.WorkProgress;
+import io.mqcontroller.agent.core.reports.Work;
+import io.mqcontroller.agent.core.reports.WorkProgress;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.ServerFrame;

@@ -2,7 +2,6 @@ package io.mqcontroller.agent.runtime;
 
 import io.mqcontroller.agent.core.Unfitness;
 import io.mqcontroller.agent.core.Unfitness.Code;
-import io.mqcontroller.agent.spi.BrokerReplica;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 

@@ -1,11 +1,11 @@
 package io.mqcontroller.agent.runtime;
 
-import io.mqcontroller.agent.core.health.Work;
-import io.mqcontroller.agent.core.health.WorkEstimate;
-import io.mqcontroller.agent.core.health.WorkProgress;
+import io.mqcontroller.agent.core.replica.AgentListener;
+import io.mqcontroller.agent.core.reports.Work;
+import io.mqcontroller.agent.core.reports.WorkEstimate;
+import io.mqcontroller.agent.core.reports.WorkProgress;
 import io.mqcontroller.agent.jobs.Job;
 import io.mqcontroller.agent.jobs.JobKind;
-import io.mqcontroller.agent.spi.AgentListener;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

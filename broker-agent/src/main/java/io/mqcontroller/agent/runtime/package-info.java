@@ -1,9 +1,9 @@
 /**
- * Drives {@link io.mqcontroller.agent.core.AgentCore} inside a broker: threads, the connection to the controllers, the
- * identity file, the configuration. Knows the core, the SPI and the protocol's messages; no broker.
+ * Drives {@link io.mqcontroller.agent.core.AgentCore} inside a broker, which it knows only as a
+ * {@link io.mqcontroller.agent.runtime.BrokerReplica}. It has the threads, the connection to the controllers, the identity file and the
+ * agent's keys.
  *
- * <p>Threads: {@code mqagent} owns the core and never waits for anything but its mailbox. {@code mqagent-switch}
- * carries out role changes, {@code mqagent-disk} writes the identity file and probes the store,
- * {@code mqagent-controller-in} and {@code -out} are those of the one connection to a controller.
+ * <p>Threads: {@code mqagent} owns the core, and waits only for its mailbox. {@code mqagent-switch} carries out role changes, and
+ * {@code mqagent-controller-in} and {@code -out} serve the one connection to a controller.
  */
 package io.mqcontroller.agent.runtime;

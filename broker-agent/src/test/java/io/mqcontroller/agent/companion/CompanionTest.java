@@ -4,9 +4,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.agent.rocketmq.process.CompanionMain;
+import io.mqcontroller.agent.core.replica.AgentListener;
 import io.mqcontroller.agent.runtime.PrintingListener;
-import io.mqcontroller.agent.spi.AgentListener;
 import java.io.BufferedReader;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

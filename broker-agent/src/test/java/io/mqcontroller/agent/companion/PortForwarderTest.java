@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.mqcontroller.agent.peers.ProxyHeader;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,7 +2,7 @@ package io.mqcontroller.agent.jobs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mqcontroller.agent.spi.AgentListener;
+import io.mqcontroller.agent.core.replica.AgentListener;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

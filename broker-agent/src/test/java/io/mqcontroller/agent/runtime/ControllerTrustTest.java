@@ -3,7 +3,7 @@ package io.mqcontroller.agent.runtime;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.agent.rocketmq.config.BrokerLogin;
+import io.mqcontroller.agent.config.BrokerLogin;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.wire.tls.CertificateFolder;
 import io.mqcontroller.wire.tls.CertificateTemplate;

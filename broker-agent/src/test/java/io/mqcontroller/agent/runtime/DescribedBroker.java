@@ -1,11 +1,11 @@
 package io.mqcontroller.agent.runtime;
 
 import io.mqcontroller.agent.core.BrokerRelease;
-import io.mqcontroller.agent.core.comparison.LogComparison;
-import io.mqcontroller.agent.spi.Durability;
-import io.mqcontroller.agent.spi.LogExtent;
-import io.mqcontroller.agent.spi.ReplicaDescription;
-import io.mqcontroller.agent.spi.StoreCondition;
+import io.mqcontroller.agent.core.replica.Durability;
+import io.mqcontroller.agent.core.replica.LogExtent;
+import io.mqcontroller.agent.core.replica.ReplicaDescription;
+import io.mqcontroller.agent.core.replica.StoreCondition;
+import io.mqcontroller.agent.core.reports.LogComparison;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

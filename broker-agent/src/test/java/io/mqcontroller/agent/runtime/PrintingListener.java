@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.runtime;
 
-import io.mqcontroller.agent.spi.AgentListener;
+import io.mqcontroller.agent.core.replica.AgentListener;
 
 /** Prints the messages of an agent to the output of its test. */
 public final class PrintingListener implements AgentListener {

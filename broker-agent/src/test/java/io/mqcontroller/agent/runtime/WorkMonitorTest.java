@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.agent.core.health.Work;
-import io.mqcontroller.agent.core.health.WorkProgress;
-import io.mqcontroller.agent.spi.AgentListener;
+import io.mqcontroller.agent.core.replica.AgentListener;
+import io.mqcontroller.agent.core.reports.Work;
+import io.mqcontroller.agent.core.reports.WorkProgress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;

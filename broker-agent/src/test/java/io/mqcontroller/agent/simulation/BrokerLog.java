@@ -2,7 +2,7 @@ package io.mqcontroller.agent.simulation;
 
 import io.mqcontroller.agent.core.EpochHistory;
 import io.mqcontroller.agent.core.EpochHistory.Start;
-import io.mqcontroller.agent.rocketmq.log.NumberLog;
+import io.mqcontroller.agent.log.NumberLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;

@@ -1,13 +1,13 @@
 package io.mqcontroller.agent.simulation;
 
-import io.mqcontroller.agent.tables.ChangesReply;
-import io.mqcontroller.agent.tables.ChangesRequest;
-import io.mqcontroller.agent.tables.EntryProtocol;
-import io.mqcontroller.agent.tables.FollowedLog;
-import io.mqcontroller.agent.tables.OffsetFollower;
-import io.mqcontroller.agent.tables.Revision;
-import io.mqcontroller.agent.tables.TableFollower;
-import io.mqcontroller.agent.tables.TableReplica;
+import io.mqcontroller.agent.metadata.FollowedLog;
+import io.mqcontroller.agent.metadata.offsets.ChangesReply;
+import io.mqcontroller.agent.metadata.offsets.ChangesRequest;
+import io.mqcontroller.agent.metadata.offsets.OffsetFollower;
+import io.mqcontroller.agent.metadata.offsets.Revision;
+import io.mqcontroller.agent.metadata.tables.EntryProtocol;
+import io.mqcontroller.agent.metadata.tables.TableFollower;
+import io.mqcontroller.agent.metadata.tables.TableReplica;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.mqcontroller.agent.core.ControllerRequest;
 import io.mqcontroller.agent.core.WriteAdmission;
 import io.mqcontroller.agent.core.ledger.Outcome;
 import io.mqcontroller.agent.core.ledger.Standing;
-import io.mqcontroller.agent.rocketmq.log.NumberLog;
+import io.mqcontroller.agent.log.NumberLog;
 import io.mqcontroller.agent.simulation.invariant.Invariant;
 import io.mqcontroller.agent.simulation.invariant.LeaseWithinItsGrant;
 import io.mqcontroller.agent.simulation.invariant.SameEpochSameSet;

@@ -5,7 +5,7 @@ import io.mqcontroller.agent.core.ControllerRequest;
 import io.mqcontroller.agent.core.WriteAdmission;
 import io.mqcontroller.agent.core.ledger.Outcome;
 import io.mqcontroller.agent.core.ledger.Standing;
-import io.mqcontroller.agent.rocketmq.log.NumberLog;
+import io.mqcontroller.agent.log.NumberLog;
 import io.mqcontroller.controller.loop.ControllerCore;
 import io.mqcontroller.controller.loop.ControllerEvent;
 import io.mqcontroller.controller.mastership.ControllerSettings;

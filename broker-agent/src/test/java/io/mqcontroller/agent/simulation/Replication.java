@@ -3,7 +3,7 @@ package io.mqcontroller.agent.simulation;
 import io.mqcontroller.agent.core.EpochHistory;
 import io.mqcontroller.agent.core.SlaveProgress;
 import io.mqcontroller.agent.core.ledger.Standing;
-import io.mqcontroller.agent.rocketmq.log.NumberLog;
+import io.mqcontroller.agent.log.NumberLog;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.simulation;
 
-import io.mqcontroller.agent.tables.Follower;
+import io.mqcontroller.agent.metadata.Follower;
 import java.io.IOException;
 import org.jspecify.annotations.NullMarked;
 

@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.simulation;
 
-import io.mqcontroller.agent.tables.OffsetFollower;
+import io.mqcontroller.agent.metadata.offsets.OffsetFollower;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

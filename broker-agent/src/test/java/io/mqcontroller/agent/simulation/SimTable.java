@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.simulation;
 
-import io.mqcontroller.agent.tables.Journal;
-import io.mqcontroller.agent.tables.Table;
+import io.mqcontroller.agent.metadata.tables.Journal;
+import io.mqcontroller.agent.metadata.tables.Table;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

@@ -24,7 +24,7 @@ final class SuiteRules {
     private static final Set<String> PROCESS_TAGS = Set.of("basic", "extended", "exclusive", "network", "strace");
     private static final Set<String> MODULES_WITH_FAILSAFE = Set.of("raft", "integration-tests");
     private static final Path RAFT_TESTS = Path.of("raft/src/test/java/io/mqcontroller/raft");
-    private static final Path STORE_TESTS = Path.of("broker-agent/src/test/java/io/mqcontroller/agent/rocketmq");
+    private static final Path STORE_TESTS = Path.of("broker-agent/src/test/java/io/mqcontroller/agent");
 
     private SuiteRules() {}
 

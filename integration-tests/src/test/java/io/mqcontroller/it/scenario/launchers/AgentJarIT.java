@@ -29,9 +29,9 @@ class AgentJarIT {
                     .map(name -> name.substring(0, name.lastIndexOf('/')).replace('/', '.'))
                     .forEach(packages::add);
         }
-        assertTrue(packages.contains("io.mqcontroller.agent.rocketmq"), packages.toString());
-        assertTrue(packages.contains("io.mqcontroller.agent.protobuf"), packages.toString());
-        assertTrue(packages.contains("io.mqcontroller.agent.commonsio.input"), packages.toString());
+        assertTrue(packages.contains("io.mqcontroller.agent.boot"), packages.toString());
+        assertTrue(packages.contains("io.mqcontroller.agent.shaded.protobuf"), packages.toString());
+        assertTrue(packages.contains("io.mqcontroller.agent.shaded.commonsio.input"), packages.toString());
         packages.removeIf(name -> name.startsWith("io.mqcontroller.agent"));
         assertEquals(
                 new TreeSet<>(List.of(

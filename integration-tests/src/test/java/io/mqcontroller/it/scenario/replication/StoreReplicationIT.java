@@ -75,7 +75,7 @@ class StoreReplicationIT {
                 "org.junit.platform.console.ConsoleLauncher",
                 "execute",
                 "--include-classname=.*" + System.getProperty("it.storeTest", ""),
-                "--select-package=io.mqcontroller.agent.rocketmq",
+                "--select-package=io.mqcontroller.agent",
                 "--include-tag=stores",
                 "--fail-if-no-tests",
                 "--details=tree",

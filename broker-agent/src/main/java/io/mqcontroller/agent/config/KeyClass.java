@@ -1,0 +1,73 @@
+package io.mqcontroller.agent.config;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** Says what a change of a broker's key at run time does. The resource {@code key-classes.txt} gives each key its class. */
+@NullMarked
+enum KeyClass {
+    /** Effective immediately. */
+    NOW,
+    /** Written to the file, and effective from the next start. */
+    RESTART,
+    ROLE,
+    IDENTITY,
+    PATH,
+    PROGRAM,
+    FORMAT,
+    GUARANTEE,
+    ACCESS;
+
+    private static final Map<String, KeyClass> BY_KEY = load();
+
+    /** Empty for a key that no supported release has. */
+    static Optional<KeyClass> of(String key) {
+        return Optional.ofNullable(BY_KEY.get(key));
+    }
+
+    /**
+     * Why such a key is rejected, and what to do instead; empty if it is accepted.
+     *
+     * @param editFile the usual remedy
+     */
+    Optional<String> rejection(String editFile) {
+        return switch (this) {
+            case NOW, RESTART -> Optional.empty();
+            case ROLE ->
+                Optional.of(
+                        "the controllers assign roles and ids; to change the master, run \"mqctl group switchover GROUP\"");
+            case IDENTITY -> Optional.of("it identifies this replica; " + editFile);
+            case PATH -> Optional.of("it decides where files are; " + editFile);
+            case PROGRAM -> Optional.of("it names code that the broker runs; " + editFile);
+            case FORMAT ->
+                Optional.of("the stored data depends on it; check that the store allows the change, " + editFile);
+            case GUARANTEE -> Optional.of("it can make a failover lose or repeat messages; " + editFile);
+            case ACCESS -> Optional.of("it controls access to this broker; " + editFile);
+        };
+    }
+
+    private static Map<String, KeyClass> load() {
+        try (InputStream in = Objects.requireNonNull(KeyClass.class.getResourceAsStream("key-classes.txt"))) {
+            String text = new String(in.readAllBytes(), StandardCharsets.US_ASCII).replaceAll("(?m)^#.*", "");
+            Map<String, KeyClass> classes = new HashMap<>();
+            for (String section : text.strip().substring(1).split("\\[")) {
+                String[] words = section.split("[]\\s]+");
+                for (int i = 1; i < words.length; i++) {
+                    if (classes.put(words[i], valueOf(words[0])) != null) {
+                        throw new IllegalStateException(words[i] + " has two classes");
+                    }
+                }
+            }
+            return Map.copyOf(classes);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** Replicates the consumer offsets, and with them the master's progress with delayed and timed messages. */
+package io.mqcontroller.agent.metadata.offsets;

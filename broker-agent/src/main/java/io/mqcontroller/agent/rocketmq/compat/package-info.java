@@ -1,7 +1,0 @@
-/**
- * Holds what depends on the release of RocketMQ: the supported range, the table of what the agent needs, access to
- * private members, and workarounds. Each workaround names the releases that need it. Imports no other package of the binding.
- *
- * <p>Threads: the table is resolved once, on the main thread; a workaround runs on the RocketMQ thread that it corrects.
- */
-package io.mqcontroller.agent.rocketmq.compat;

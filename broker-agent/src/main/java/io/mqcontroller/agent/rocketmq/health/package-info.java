@@ -1,5 +1,0 @@
-/** Measures whether sends and deliveries succeed and a promotion would work. Samples on the thread {@code mqagent-health}, and tries addresses on others. */
-@NullMarked
-package io.mqcontroller.agent.rocketmq.health;
-
-import org.jspecify.annotations.NullMarked;

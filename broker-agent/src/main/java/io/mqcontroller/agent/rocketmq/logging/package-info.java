@@ -1,2 +1,0 @@
-/** Writes the agent's messages to the broker's log and console. */
-package io.mqcontroller.agent.rocketmq.logging;

@@ -1,2 +1,0 @@
-/** Carries requests between the brokers of a group: {@link io.mqcontroller.agent.rocketmq.peers.Peers} sends them all. */
-package io.mqcontroller.agent.rocketmq.peers;

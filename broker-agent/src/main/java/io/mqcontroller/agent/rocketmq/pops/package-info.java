@@ -1,5 +1,0 @@
-/** Reads the records of pop consumption, and keeps a wrong clock from holding up the return of popped messages. */
-@NullMarked
-package io.mqcontroller.agent.rocketmq.pops;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,2 +1,0 @@
-/** Carries truncated messages to the master, and stores them there on the thread {@code mqagent-resend}. */
-package io.mqcontroller.agent.rocketmq.resend;

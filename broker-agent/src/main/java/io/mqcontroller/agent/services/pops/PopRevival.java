@@ -1,0 +1,79 @@
+package io.mqcontroller.agent.services.pops;
+
+import io.mqcontroller.agent.compat.ServiceInternals;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.processor.PopReviveService;
+import org.apache.rocketmq.common.message.MessageExt;
+import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps one queue of pop revival moving after a clock was ahead. The timer puts a record into that queue when its invisible time has
+ * passed. RocketMQ then compares the record's own time with the clock again, and stops at the first one that lies in the future. Here such
+ * a record counts from its arrival.
+ */
+@NullMarked
+public final class PopRevival extends PopReviveService {
+    /** A clock that was ahead by less only delays a message by that much. */
+    static final long TOLERANCE_MS = 3_000;
+
+    /** The acknowledgements follow their checkpoint by a second, and RocketMQ waits for 2 s more. */
+    private static final long ACKNOWLEDGEMENTS_AFTER_MS = 1_000;
+
+    /** Longer than both waits. */
+    private static final long LONG_AGO_MS = 5_000;
+
+    private final BrokerController broker;
+    private final LongSupplier wallMs;
+    private long lastWallMs;
+
+    PopRevival(BrokerController broker, int queue, LongSupplier wallMs) {
+        super(broker, PopRecords.of(broker).revivalTopic(), queue);
+        this.broker = broker;
+        this.wallMs = wallMs;
+    }
+
+    /** To be called when the broker is initialized, and before it starts. */
+    public static void replaceIn(BrokerController broker) {
+        PopReviveService[] services = broker.getAckMessageProcessor().getPopReviveServices();
+        for (int queue = 0; queue < services.length; queue++) {
+            PopRevival revival = new PopRevival(broker, queue, System::currentTimeMillis);
+            revival.setShouldRunPopRevive(services[queue].isShouldRunPopRevive());
+            services[queue] = revival;
+        }
+    }
+
+    /** RocketMQ calls this on a master only, at least every few seconds. */
+    @Override
+    protected @Nullable List<MessageExt> getReviveMessage(long offset, int queue) {
+        List<MessageExt> records = super.getReviveMessage(offset, queue);
+        long nowMs = wallMs.getAsLong();
+        if (lastWallMs > nowMs + TOLERANCE_MS) {
+            // With enablePopBufferMerge, a checkpoint would stay in memory until its pop time has come.
+            ServiceInternals.flush(broker.getPopMessageProcessor().getPopBufferMergeService());
+        }
+        lastWallMs = nowMs;
+        if (records != null) {
+            for (MessageExt record : records) {
+                long arrivedMs = record.getStoreTimestamp();
+                if (record.getDeliverTimeMs() > Math.min(arrivedMs, nowMs) + TOLERANCE_MS) {
+                    redate(record, arrivedMs <= nowMs ? arrivedMs : nowMs - LONG_AGO_MS);
+                }
+            }
+        }
+        return records;
+    }
+
+    /** Changes only the copy in memory. The pop time stays, because the acknowledgements name it. */
+    private static void redate(MessageExt record, long arrivedMs) {
+        record.setDeliverTimeMs(arrivedMs);
+        PopRecords.checkpointIn(record).ifPresent(checkpoint -> {
+            checkpoint.setInvisibleTime(arrivedMs + ACKNOWLEDGEMENTS_AFTER_MS - checkpoint.getPopTime());
+            record.setBody(RemotingSerializable.toJson(checkpoint, false).getBytes(StandardCharsets.UTF_8));
+        });
+    }
+}

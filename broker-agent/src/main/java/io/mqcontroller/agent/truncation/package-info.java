@@ -1,5 +1,0 @@
-/**
- * Counts, reports, exports and resends the messages that a replica has truncated and saved. {@link
- * io.mqcontroller.agent.truncation.TruncationService} is the entry point, and its thread owns the files. Imports nothing of RocketMQ.
- */
-package io.mqcontroller.agent.truncation;

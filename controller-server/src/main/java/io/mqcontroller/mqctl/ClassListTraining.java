@@ -2,8 +2,8 @@ package io.mqcontroller.mqctl;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.mqcontroller.mqctl.client.Session;
-import io.mqcontroller.mqctl.group.EventReports;
-import io.mqcontroller.mqctl.group.GroupReports;
+import io.mqcontroller.mqctl.group.events.EventReports;
+import io.mqcontroller.mqctl.group.status.GroupReports;
 import io.mqcontroller.mqctl.node.ClusterStatus;
 import io.mqcontroller.mqctl.node.StatusCommand;
 import io.mqcontroller.mqctl.report.Format;

@@ -1,20 +1,20 @@
 package io.mqcontroller.mqctl;
 
 import io.mqcontroller.mqctl.client.CommandGroup;
-import io.mqcontroller.mqctl.group.AdmitCommand;
-import io.mqcontroller.mqctl.group.CleanGroupCommand;
-import io.mqcontroller.mqctl.group.CompareLogsCommand;
-import io.mqcontroller.mqctl.group.DescribeGroupCommand;
-import io.mqcontroller.mqctl.group.ElectCommand;
-import io.mqcontroller.mqctl.group.ExpectCommand;
-import io.mqcontroller.mqctl.group.GroupCheckCommand;
-import io.mqcontroller.mqctl.group.ListGroupsCommand;
-import io.mqcontroller.mqctl.group.RepairLogCommand;
-import io.mqcontroller.mqctl.group.ReplaceReplicaCommand;
-import io.mqcontroller.mqctl.group.SwitchOverCommand;
+import io.mqcontroller.mqctl.group.mastership.ElectCommand;
+import io.mqcontroller.mqctl.group.mastership.SwitchOverCommand;
 import io.mqcontroller.mqctl.group.rebuild.RebuildCommand;
+import io.mqcontroller.mqctl.group.replicas.AdmitCommand;
+import io.mqcontroller.mqctl.group.replicas.CleanGroupCommand;
+import io.mqcontroller.mqctl.group.replicas.CompareLogsCommand;
+import io.mqcontroller.mqctl.group.replicas.ExpectCommand;
+import io.mqcontroller.mqctl.group.replicas.RepairLogCommand;
+import io.mqcontroller.mqctl.group.replicas.ReplaceReplicaCommand;
 import io.mqcontroller.mqctl.group.scaling.AddGroupCommand;
 import io.mqcontroller.mqctl.group.scaling.RetireGroupCommand;
+import io.mqcontroller.mqctl.group.status.DescribeGroupCommand;
+import io.mqcontroller.mqctl.group.status.GroupCheckCommand;
+import io.mqcontroller.mqctl.group.status.ListGroupsCommand;
 import io.mqcontroller.mqctl.group.truncated.TruncatedCommand;
 import picocli.CommandLine.Command;
 

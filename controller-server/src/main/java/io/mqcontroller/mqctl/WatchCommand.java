@@ -2,11 +2,11 @@ package io.mqcontroller.mqctl;
 
 import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.client.SessionCommand;
-import io.mqcontroller.mqctl.group.EventFollower;
-import io.mqcontroller.mqctl.group.EventReports;
-import io.mqcontroller.mqctl.group.Events;
-import io.mqcontroller.mqctl.group.GroupReports;
 import io.mqcontroller.mqctl.group.Groups;
+import io.mqcontroller.mqctl.group.events.EventFollower;
+import io.mqcontroller.mqctl.group.events.EventReports;
+import io.mqcontroller.mqctl.group.events.Events;
+import io.mqcontroller.mqctl.group.status.GroupReports;
 import io.mqcontroller.mqctl.node.ClusterStatus;
 import io.mqcontroller.mqctl.node.StatusCommand;
 import io.mqcontroller.mqctl.report.Cell.Tone;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.mqctl.group.EventReports;
-import io.mqcontroller.mqctl.group.Events;
+import io.mqcontroller.mqctl.group.events.EventReports;
+import io.mqcontroller.mqctl.group.events.Events;
 import io.mqcontroller.mqctl.report.Format;
 import io.mqcontroller.mqctl.report.Renderer;
 import io.mqcontroller.proto.controller.ClientFrame;

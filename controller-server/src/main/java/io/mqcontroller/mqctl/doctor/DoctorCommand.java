@@ -4,7 +4,7 @@ import io.mqcontroller.mqctl.admin.AdminOptions;
 import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.config.ConfigInForce;
 import io.mqcontroller.mqctl.group.Groups;
-import io.mqcontroller.mqctl.group.ReplicaRelease;
+import io.mqcontroller.mqctl.group.replicas.ReplicaRelease;
 import io.mqcontroller.mqctl.node.ClusterStatus;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.DiagnosticsRequest;

@@ -1,10 +1,10 @@
 package io.mqcontroller.mqctl.doctor;
 
-import io.mqcontroller.mqctl.group.DurabilityReports;
-import io.mqcontroller.mqctl.group.GroupReports;
 import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.group.Phases;
-import io.mqcontroller.mqctl.group.SettingDifferences;
+import io.mqcontroller.mqctl.group.status.DurabilityReports;
+import io.mqcontroller.mqctl.group.status.GroupReports;
+import io.mqcontroller.mqctl.group.status.SettingDifferences;
 import io.mqcontroller.mqctl.report.Problems;
 import io.mqcontroller.proto.config.ClientSettings;
 import io.mqcontroller.proto.controller.GroupDetails;

@@ -6,7 +6,7 @@ import io.mqcontroller.mqctl.admin.Routes;
 import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.doctor.TlsModes.Mode;
 import io.mqcontroller.mqctl.doctor.TlsModes.Port;
-import io.mqcontroller.mqctl.group.NameServers;
+import io.mqcontroller.mqctl.group.status.NameServers;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Endpoint;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;

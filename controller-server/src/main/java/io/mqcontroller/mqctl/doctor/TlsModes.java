@@ -1,6 +1,6 @@
 package io.mqcontroller.mqctl.doctor;
 
-import io.mqcontroller.mqctl.group.ReplicationLinks;
+import io.mqcontroller.mqctl.group.status.ReplicationLinks;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.ReplicaDetails;
 import io.mqcontroller.proto.controller.ReplicaHealth;

@@ -37,12 +37,12 @@ public final class Groups {
     }
 
     /** The same, with the groups that have a lifecycle but are not registered. */
-    static GroupsReply listing(Controllers controllers, String cluster) throws CallException {
+    public static GroupsReply listing(Controllers controllers, String cluster) throws CallException {
         return ask(controllers, GroupsRequest.newBuilder().setCluster(cluster));
     }
 
     /** The first groups by name, and whether there are more. */
-    static GroupsReply first(Controllers controllers, int limit) throws CallException {
+    public static GroupsReply first(Controllers controllers, int limit) throws CallException {
         return page(controllers, GroupsRequest.newBuilder().setLimit(limit));
     }
 
@@ -78,7 +78,7 @@ public final class Groups {
     }
 
     /** The named group, assessed for a switchover or an election with these options. */
-    static GroupDetails named(Controllers controllers, String name, AssessmentOptions options) throws CallException {
+    public static GroupDetails named(Controllers controllers, String name, AssessmentOptions options) throws CallException {
         GroupsReply found = ask(controllers, requestFor(name).setOptions(options));
         if (found.getGroupsCount() == 0) {
             throw new CallException(
@@ -123,7 +123,7 @@ public final class Groups {
         return group.getCluster() + "/" + group.getBrokerName();
     }
 
-    static Eligibility eligibility(GroupDetails group, long id) throws CallException {
+    public static Eligibility eligibility(GroupDetails group, long id) throws CallException {
         if (!group.getAssessment().containsReplicas(id)) {
             throw new CallException(ExitCode.PRECONDITION, unknownReplica(group, id));
         }
@@ -131,7 +131,7 @@ public final class Groups {
     }
 
     /** The leader's reasons for rejecting a switchover to the selected slaves. */
-    static String switchoverObstacles(GroupDetails group, Predicate<ReplicaDetails> selected) {
+    public static String switchoverObstacles(GroupDetails group, Predicate<ReplicaDetails> selected) {
         return group.getReplicasList().stream()
                 .filter(selected.and(replica -> replica.getBrokerId() != group.getMaster()))
                 .map(replica -> group.getAssessment()
@@ -146,7 +146,7 @@ public final class Groups {
                 .orElseThrow(() -> new CallException(ExitCode.PRECONDITION, unknownReplica(group, id)));
     }
 
-    static Optional<ReplicaDetails> findReplica(GroupDetails group, long id) {
+    public static Optional<ReplicaDetails> findReplica(GroupDetails group, long id) {
         return group.getReplicasList().stream()
                 .filter(replica -> replica.getBrokerId() == id)
                 .findFirst();

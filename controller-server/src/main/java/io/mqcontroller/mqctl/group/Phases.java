@@ -18,7 +18,7 @@ public final class Phases {
 
     private Phases() {}
 
-    static String code(GroupLifecycle lifecycle) {
+    public static String code(GroupLifecycle lifecycle) {
         return switch (lifecycle.getPhase()) {
             case GROUP_PHASE_ADDING -> "adding";
             case GROUP_PHASE_RETIRING -> "retiring";
@@ -28,7 +28,7 @@ public final class Phases {
         };
     }
 
-    static String line(GroupLifecycle lifecycle) {
+    public static String line(GroupLifecycle lifecycle) {
         return Groups.name(lifecycle.getGroup()) + " " + text(lifecycle);
     }
 
@@ -42,7 +42,7 @@ public final class Phases {
         return phase + " (since " + Problems.since(lifecycle.getSinceWallMs()) + ", by " + lifecycle.getBy() + ")";
     }
 
-    static Map<String, Object> fields(GroupLifecycle lifecycle) {
+    public static Map<String, Object> fields(GroupLifecycle lifecycle) {
         return JSON.fields(lifecycle);
     }
 }

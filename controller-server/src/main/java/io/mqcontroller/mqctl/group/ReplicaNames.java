@@ -9,13 +9,13 @@ import org.jspecify.annotations.NullMarked;
 
 /** Names the replicas of one group for people: by host, with the port if several share it, and by id if the address is unknown. */
 @NullMarked
-record ReplicaNames(Map<Long, String> addresses) {
-    static ReplicaNames in(GroupDetails group) {
+public record ReplicaNames(Map<Long, String> addresses) {
+    public static ReplicaNames in(GroupDetails group) {
         return new ReplicaNames(group.getReplicasList().stream()
                 .collect(Collectors.toMap(ReplicaDetails::getBrokerId, ReplicaDetails::getAddress)));
     }
 
-    String of(long id) {
+    public String of(long id) {
         String address = addresses.getOrDefault(id, "");
         if (address.isEmpty()) {
             return "replica " + id;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 public final class WorkReports {
     private WorkReports() {}
 
-    static void addTo(Report report, GroupDetails group) {
+    public static void addTo(Report report, GroupDetails group) {
         for (ReplicaDetails replica : group.getReplicasList()) {
             catchUp(replica).ifPresent(report::line);
             replica.getWorkList().stream()
@@ -36,7 +36,7 @@ public final class WorkReports {
                 : Optional.of("replica " + replica.getBrokerId() + " is " + describe(steps));
     }
 
-    static String line(StartingBroker broker) {
+    public static String line(StartingBroker broker) {
         return "the broker of " + Groups.name(broker.getGroup()) + " at " + broker.getAddress() + " is "
                 + describe(broker.getWorkList());
     }

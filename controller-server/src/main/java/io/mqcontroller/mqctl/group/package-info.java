@@ -1,2 +1,2 @@
-/** Commands about broker groups: lists, elections, switch-overs, drains, comparison and repair of logs, events. */
+/** Holds what the commands about broker groups share: it fetches the groups from the leader, and words their phases and losses. */
 package io.mqcontroller.mqctl.group;

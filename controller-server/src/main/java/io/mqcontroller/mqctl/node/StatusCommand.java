@@ -1,8 +1,8 @@
 package io.mqcontroller.mqctl.node;
 
 import io.mqcontroller.mqctl.client.SessionCommand;
-import io.mqcontroller.mqctl.group.GroupOverview;
 import io.mqcontroller.mqctl.group.Groups;
+import io.mqcontroller.mqctl.group.status.GroupOverview;
 import io.mqcontroller.mqctl.node.ClusterStatus.Node;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Cell.Tone;

@@ -2,10 +2,10 @@ package io.mqcontroller.mqctl.roll;
 
 import io.mqcontroller.controller.decide.Survivors;
 import io.mqcontroller.controller.state.GroupProblem.Reason;
-import io.mqcontroller.mqctl.group.Events;
-import io.mqcontroller.mqctl.group.GroupCheck;
-import io.mqcontroller.mqctl.group.GroupReports;
 import io.mqcontroller.mqctl.group.Groups;
+import io.mqcontroller.mqctl.group.events.Events;
+import io.mqcontroller.mqctl.group.status.GroupCheck;
+import io.mqcontroller.mqctl.group.status.GroupReports;
 import io.mqcontroller.mqctl.node.ClusterStatus;
 import io.mqcontroller.proto.config.Addresses;
 import io.mqcontroller.proto.config.Plural;

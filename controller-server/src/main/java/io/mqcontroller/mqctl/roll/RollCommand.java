@@ -3,7 +3,7 @@ package io.mqcontroller.mqctl.roll;
 import io.mqcontroller.mqctl.client.CommandTemplate;
 import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.client.SessionCommand;
-import io.mqcontroller.mqctl.group.Balancer;
+import io.mqcontroller.mqctl.group.mastership.Balancer;
 import io.mqcontroller.mqctl.node.ClusterStatus;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;

@@ -4,7 +4,7 @@ import io.mqcontroller.controller.decide.RejectedHistory;
 import io.mqcontroller.controller.state.Explanation;
 import io.mqcontroller.controller.state.GroupProblem;
 import io.mqcontroller.controller.state.Unfitness;
-import io.mqcontroller.mqctl.group.GroupReports;
+import io.mqcontroller.mqctl.group.status.GroupReports;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.LogState;
 import io.mqcontroller.proto.controller.ReplicaDetails;

@@ -9,7 +9,7 @@ import io.mqcontroller.mqctl.admin.Topic;
 import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.group.Groups;
-import io.mqcontroller.mqctl.group.NameServers;
+import io.mqcontroller.mqctl.group.status.NameServers;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.proto.controller.GroupDetails;

@@ -1,0 +1,2 @@
+/** Lists and follows the history of events. */
+package io.mqcontroller.mqctl.group.events;

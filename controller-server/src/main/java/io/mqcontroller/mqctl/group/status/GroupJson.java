@@ -1,0 +1,96 @@
+package io.mqcontroller.mqctl.group.status;
+
+import io.mqcontroller.mqctl.group.Loss;
+import io.mqcontroller.mqctl.group.Phases;
+import io.mqcontroller.mqctl.report.Pauses;
+import io.mqcontroller.mqctl.report.Problems;
+import io.mqcontroller.proto.controller.DurabilitySettings;
+import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.LagSource;
+import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.SlaveLag;
+import io.mqcontroller.proto.controller.Survival;
+import io.mqcontroller.wire.json.DurabilityView;
+import io.mqcontroller.wire.json.JsonView;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Lists where the JSON of a group differs from its message. */
+@NullMarked
+final class GroupJson {
+
+    private static final JsonView<DurabilitySettings> DURABILITY = DurabilityView.create();
+
+    private static final JsonView<Survival> SURVIVAL = JsonView.of(Survival.getDefaultInstance())
+            .set("failure", survival -> survival.getFailure().toLowerCase(Locale.ROOT))
+            .set("verdict", survival -> survival.getVerdict().toLowerCase(Locale.ROOT));
+
+    private static final JsonView<SlaveLag> LAG = JsonView.of(SlaveLag.getDefaultInstance())
+            .rename("bytes", "lagBytes")
+            .rename("ms", "lagMs")
+            .rename("messages", "lagMessages")
+            .nullIfEmpty("aheadBytes")
+            .rename("source", "connectedToMaster")
+            .set("connectedToMaster", lag -> lag.getSource() == LagSource.CONNECTED)
+            .nullUnless(
+                    lag -> lag.getSource() == LagSource.CONNECTED || lag.getSource() == LagSource.NOT_CONNECTED,
+                    "connectedToMaster");
+
+    private static final JsonView<ReplicaDetails> REPLICA = JsonView.of(ReplicaDetails.getDefaultInstance())
+            .rename("brokerId", "id")
+            .rename("silentMs", "heartbeatAgeMs")
+            .time("drainedAtWallMs", "drainedSince")
+            .set("durability", replica -> DURABILITY.fields(replica.getDurability()))
+            .nullIfEmpty("haAddress", "zone", "notElectable", "notInSync", "unfit", "cutOff", "durability", "health")
+            .nullUnless(replica -> replica.getSilentMs() >= 0, "heartbeatAgeMs")
+            .nullUnless(ReplicaDetails::getAgent, "leaseRemainingMs", "fencings")
+            .omit(
+                    "lag",
+                    "lagKnown",
+                    "learner",
+                    "notElectableReason",
+                    "notInSyncReason",
+                    "unfitCode",
+                    "logComparison",
+                    "knownMaxOffset")
+            .omit("brokerVersion", "brokerVersionWarning", "servesTruncations", "registeredMs", "certificateExpiryMs");
+
+    private static final JsonView<GroupDetails> GROUP = JsonView.of(GroupDetails.getDefaultInstance())
+            .group("group", GroupDetails::getGroup)
+            .set(
+                    "replicas",
+                    group -> group.getReplicasList().stream()
+                            .map(replica -> fields(group, replica))
+                            .toList())
+            .set("problem", group -> Problems.PROBLEM.fields(group.getProblem()))
+            .set(
+                    "losses",
+                    group -> Loss.recordedIn(group).stream().map(Loss::fields).toList())
+            .set("pause", group -> Pauses.JSON.fields(group.getPause()))
+            .set("survives", group -> SURVIVAL.fields(group.getSurvivesList()))
+            .nullIfEmpty("master", "trouble", "problem", "pause")
+            .set("state", group -> GroupReports.stateOf(group).name().toLowerCase(Locale.ROOT))
+            .set("acceptsWrites", group -> group.getAssessment().getAcceptsWrites())
+            .set("problems", group -> group.getAssessment().getProblemsList())
+            .set("successors", group -> group.getAssessment().getSuccessorsList())
+            .set("phase", group -> Phases.code(group.getLifecycle()))
+            .set("differingSettings", group -> SettingDifferences.in(group).keySet())
+            .omit("troubleReason", "replicaProblem", "assessment", "lifecycle");
+
+    private GroupJson() {}
+
+    static Map<String, @Nullable Object> fields(GroupDetails group) {
+        return GROUP.fields(group);
+    }
+
+    private static Map<String, @Nullable Object> fields(GroupDetails group, ReplicaDetails replica) {
+        boolean slave = replica.getBrokerId() != group.getMaster();
+        Map<String, @Nullable Object> fields = REPLICA.fields(replica);
+        fields.put("role", GroupReports.roleOf(group, replica));
+        fields.put("inSync", group.getSyncStateSetList().contains(replica.getBrokerId()));
+        fields.putAll(LAG.fields(slave ? replica.getLag() : SlaveLag.getDefaultInstance()));
+        return fields;
+    }
+}

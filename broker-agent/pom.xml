@@ -160,7 +160,7 @@
               <filters>
                 <filter>
                   <artifact>io.mqcontroller:mqcontroller-proto</artifact>
-                  <includes><include>io/mqcontroller/proto/config/**</include><include>io/mqcontroller/proto/controller/**</include><include>io/mqcontroller/proto/files/**</include><include>io/mqcontroller/proto/log/**</include><include>io/mqcontroller/proto/frame/SecretProof.class</include><include>io/mqcontroller/proto/frame/FrameFormat.class</include><include>io/mqcontroller/proto/frame/FrameException.class</include></includes>
+                  <includes><include>io/mqcontroller/shared/**</include><include>io/mqcontroller/proto/controller/**</include><include>io/mqcontroller/proto/release/**</include><include>io/mqcontroller/proto/frame/SecretProof.class</include><include>io/mqcontroller/proto/frame/FrameFormat.class</include><include>io/mqcontroller/proto/frame/FrameException.class</include></includes>
                 </filter>
                 <filter>
                   <artifact>com.google.protobuf:protobuf-java</artifact>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>mqcontroller-proto</artifactId>
   <name>proto</name>
-  <description>Wire and disk formats: .proto files, the code generated from them, the frame codec.</description>
+  <description>Wire and disk formats: .proto files, the code generated from them, the frame codec. Also the code that the controller and the agent share.</description>
 
   <dependencies>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>

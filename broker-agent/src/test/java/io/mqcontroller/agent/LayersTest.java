@@ -65,7 +65,7 @@ class LayersTest {
                         resideInAnyPackage("java..", "org.jspecify..").or(resideInAnyPackage(PURE))
                                 .or(
                                         nameMatching(
-                                                "io\\.mqcontroller\\.proto\\.config\\.(Setting.*|ValueType|ReplicationTlsMode|PeerProfile|Addresses|ConfigFile)|\\[L.*Setting.*")))
+                                                "io\\.mqcontroller\\.shared\\.\\w+\\.(Setting.*|ValueType|ReplicationTlsMode|PeerProfile|Addresses|ConfigFile)|\\[L.*Setting.*")))
                 .check(CLASSES);
     }
 
@@ -229,8 +229,7 @@ class LayersTest {
                 .resideInAnyPackage(
                         "java..",
                         "org.jspecify..",
-                        "io.mqcontroller.proto.config..",
-                        "io.mqcontroller.proto.files..",
+                        "io.mqcontroller.shared..",
                         ROOT + "store..")
                 .check(CLASSES);
     }

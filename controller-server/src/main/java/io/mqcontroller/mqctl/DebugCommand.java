@@ -20,7 +20,7 @@ import io.mqcontroller.proto.controller.DiagnosticsRequest;
 import io.mqcontroller.proto.controller.DiagnosticsText;
 import io.mqcontroller.proto.controller.OperatorRequest;
 import io.mqcontroller.proto.controller.StatusCode;
-import io.mqcontroller.proto.files.PrivateFiles;
+import io.mqcontroller.shared.files.PrivateFiles;
 import io.mqcontroller.wire.Version;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;

@@ -3,7 +3,7 @@ package io.mqcontroller.agent.boot;
 import io.mqcontroller.agent.config.BrokerSettings;
 import io.mqcontroller.agent.runtime.ControllerAccess;
 import io.mqcontroller.agent.runtime.WorkMonitor;
-import io.mqcontroller.proto.config.BrokerStoreLock;
+import io.mqcontroller.shared.broker.BrokerStoreLock;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.companion;
 
-import io.mqcontroller.proto.config.Addresses;
+import io.mqcontroller.shared.net.Addresses;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

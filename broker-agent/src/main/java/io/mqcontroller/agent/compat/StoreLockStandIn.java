@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.compat;
 
 import io.mqcontroller.agent.compat.CompatibilityTable.Hidden;
-import io.mqcontroller.proto.config.BrokerStoreLock;
+import io.mqcontroller.shared.broker.BrokerStoreLock;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;

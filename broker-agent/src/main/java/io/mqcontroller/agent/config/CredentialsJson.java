@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.config;
 
 import io.mqcontroller.agent.runtime.ControllerAccess.User;
-import io.mqcontroller.proto.config.Secrets;
+import io.mqcontroller.shared.config.Secrets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

@@ -2,7 +2,7 @@ package io.mqcontroller.agent.config;
 
 import io.mqcontroller.agent.compat.RocketMqRelease;
 import io.mqcontroller.agent.compat.RocketMqRelease.Trait;
-import io.mqcontroller.proto.config.ClientSettings;
+import io.mqcontroller.shared.broker.ClientSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;

@@ -1,9 +1,9 @@
 package io.mqcontroller.agent.config;
 
 import io.mqcontroller.agent.runtime.ControllerTrust;
-import io.mqcontroller.proto.config.CertificateNames;
-import io.mqcontroller.proto.config.FileWatch;
-import io.mqcontroller.proto.config.RoleUri;
+import io.mqcontroller.shared.config.FileWatch;
+import io.mqcontroller.shared.net.CertificateNames;
+import io.mqcontroller.shared.net.RoleUri;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.DecoderException;

@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.config;
 
-import io.mqcontroller.proto.config.BrokerDefaults;
+import io.mqcontroller.shared.broker.BrokerDefaults;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;

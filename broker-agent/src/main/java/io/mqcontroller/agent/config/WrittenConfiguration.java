@@ -1,9 +1,8 @@
 package io.mqcontroller.agent.config;
 
 import io.mqcontroller.agent.runtime.AgentConfig;
-import io.mqcontroller.proto.config.BrokerConfEditor;
-import io.mqcontroller.proto.config.Secrets;
-import io.mqcontroller.proto.files.PrivateFiles;
+import io.mqcontroller.shared.config.Secrets;
+import io.mqcontroller.shared.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

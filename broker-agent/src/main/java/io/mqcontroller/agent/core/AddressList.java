@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.core;
 
-import io.mqcontroller.proto.config.Addresses;
-import io.mqcontroller.proto.config.ConfigFile;
+import io.mqcontroller.shared.config.ConfigFile;
+import io.mqcontroller.shared.net.Addresses;
 import java.util.List;
 import java.util.regex.Pattern;
 

@@ -1,13 +1,13 @@
 package io.mqcontroller.agent.core;
 
-import static io.mqcontroller.proto.config.Setting.Scope.LOCAL;
-import static io.mqcontroller.proto.config.Setting.Scope.SAME_ON_ALL;
-import static io.mqcontroller.proto.config.Setting.Trait.REQUIRED;
+import static io.mqcontroller.shared.config.Setting.Scope.LOCAL;
+import static io.mqcontroller.shared.config.Setting.Scope.SAME_ON_ALL;
+import static io.mqcontroller.shared.config.Setting.Trait.REQUIRED;
 
-import io.mqcontroller.proto.config.ReplicationTlsMode;
-import io.mqcontroller.proto.config.Setting;
-import io.mqcontroller.proto.config.SettingTable;
-import io.mqcontroller.proto.config.ValueType;
+import io.mqcontroller.shared.broker.ReplicationTlsMode;
+import io.mqcontroller.shared.config.Setting;
+import io.mqcontroller.shared.config.SettingTable;
+import io.mqcontroller.shared.config.ValueType;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;

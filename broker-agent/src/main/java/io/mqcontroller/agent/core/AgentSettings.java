@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.core;
 
-import io.mqcontroller.proto.config.Setting;
-import io.mqcontroller.proto.config.SettingValues;
+import io.mqcontroller.shared.config.Setting;
+import io.mqcontroller.shared.config.SettingValues;
 
 /**
  * Holds an agent's group and addresses, and the values of the {@link AgentKeys}.

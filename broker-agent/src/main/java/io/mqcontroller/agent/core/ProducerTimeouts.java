@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.core;
 
-import io.mqcontroller.proto.config.ValueType;
+import io.mqcontroller.shared.config.ValueType;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;

@@ -2,7 +2,7 @@ package io.mqcontroller.agent.health;
 
 import io.mqcontroller.agent.core.reports.HealthReport.Dropped;
 import io.mqcontroller.agent.retention.Retention;
-import io.mqcontroller.proto.config.Plural;
+import io.mqcontroller.shared.text.Plural;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

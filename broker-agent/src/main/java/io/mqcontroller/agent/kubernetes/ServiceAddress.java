@@ -2,7 +2,7 @@ package io.mqcontroller.agent.kubernetes;
 
 import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONObject;
-import io.mqcontroller.proto.config.Addresses;
+import io.mqcontroller.shared.net.Addresses;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.log;
 
 import io.mqcontroller.agent.core.replica.LastWriter;
-import io.mqcontroller.proto.config.Addresses;
+import io.mqcontroller.shared.net.Addresses;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.log;
 
-import io.mqcontroller.proto.config.ReplicationTlsMode;
+import io.mqcontroller.shared.broker.ReplicationTlsMode;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.log;
 
 import io.mqcontroller.agent.core.EpochHistory;
-import io.mqcontroller.proto.config.ReplicationTlsMode;
+import io.mqcontroller.shared.broker.ReplicationTlsMode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

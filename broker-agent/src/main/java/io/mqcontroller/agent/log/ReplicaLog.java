@@ -4,7 +4,7 @@ import io.mqcontroller.agent.core.EpochHistory;
 import io.mqcontroller.agent.peers.GroupIdentity;
 import io.mqcontroller.agent.peers.Peers;
 import io.mqcontroller.agent.runtime.AgentRequest;
-import io.mqcontroller.proto.config.ReplicationTlsMode;
+import io.mqcontroller.shared.broker.ReplicationTlsMode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.log;
 
 import io.mqcontroller.agent.config.AgentStoreConfig;
-import io.mqcontroller.proto.files.FileSync;
+import io.mqcontroller.shared.files.FileSync;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.log;
 
-import io.mqcontroller.proto.files.FileSync;
+import io.mqcontroller.shared.files.FileSync;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.peers;
 
-import io.mqcontroller.proto.config.Secrets;
+import io.mqcontroller.shared.config.Secrets;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;

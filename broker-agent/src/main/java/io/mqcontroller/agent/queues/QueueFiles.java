@@ -3,7 +3,7 @@ package io.mqcontroller.agent.queues;
 import io.mqcontroller.agent.compat.DroppedFiles;
 import io.mqcontroller.agent.compat.StoreInternals;
 import io.mqcontroller.agent.log.LogEraser;
-import io.mqcontroller.proto.files.FileSync;
+import io.mqcontroller.shared.files.FileSync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

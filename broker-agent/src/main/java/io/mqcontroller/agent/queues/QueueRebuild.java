@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.queues;
 
-import io.mqcontroller.proto.files.FileSync;
+import io.mqcontroller.shared.files.FileSync;
 import java.io.BufferedInputStream;
 import java.io.DataInput;
 import java.io.DataInputStream;

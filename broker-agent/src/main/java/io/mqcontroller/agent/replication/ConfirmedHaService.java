@@ -28,7 +28,7 @@ import io.mqcontroller.agent.peers.tls.ReplicationTls;
 import io.mqcontroller.agent.queues.follow.ReplicatedQueues;
 import io.mqcontroller.agent.runtime.ReplicatedState;
 import io.mqcontroller.agent.runtime.WorkMonitor;
-import io.mqcontroller.proto.config.ReplicationTlsMode;
+import io.mqcontroller.shared.broker.ReplicationTlsMode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;

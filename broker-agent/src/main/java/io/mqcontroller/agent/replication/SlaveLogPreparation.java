@@ -17,7 +17,7 @@ import io.mqcontroller.agent.log.TailOrigin;
 import io.mqcontroller.agent.log.comparison.decide.ByteRange;
 import io.mqcontroller.agent.peers.ParkedRequests;
 import io.mqcontroller.agent.runtime.Clock;
-import io.mqcontroller.proto.config.ReplicationTlsMode;
+import io.mqcontroller.shared.broker.ReplicationTlsMode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

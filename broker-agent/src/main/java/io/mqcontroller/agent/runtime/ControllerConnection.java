@@ -2,8 +2,6 @@ package io.mqcontroller.agent.runtime;
 
 import com.google.protobuf.ByteString;
 import io.mqcontroller.agent.jobs.OwnThread;
-import io.mqcontroller.proto.config.Addresses;
-import io.mqcontroller.proto.config.Release;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ProofRequest;
 import io.mqcontroller.proto.controller.ServerFrame;
@@ -11,6 +9,8 @@ import io.mqcontroller.proto.controller.ServerHello;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.proto.frame.SecretProof;
+import io.mqcontroller.proto.release.Release;
+import io.mqcontroller.shared.net.Addresses;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;

@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.runtime;
 
-import io.mqcontroller.proto.config.CertificateNames;
-import io.mqcontroller.proto.config.RoleUri;
+import io.mqcontroller.shared.net.CertificateNames;
+import io.mqcontroller.shared.net.RoleUri;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.runtime;
 
-import io.mqcontroller.proto.config.Addresses;
+import io.mqcontroller.shared.net.Addresses;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

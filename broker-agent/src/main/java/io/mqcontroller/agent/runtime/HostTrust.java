@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.runtime;
 
-import io.mqcontroller.proto.config.AddressRanges;
+import io.mqcontroller.shared.net.AddressRanges;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.function.Supplier;

@@ -2,8 +2,8 @@ package io.mqcontroller.agent.runtime;
 
 import io.mqcontroller.agent.core.Identity;
 import io.mqcontroller.agent.store.StoreRepair;
-import io.mqcontroller.proto.files.FileSync;
-import io.mqcontroller.proto.files.PrivateFiles;
+import io.mqcontroller.shared.files.FileSync;
+import io.mqcontroller.shared.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

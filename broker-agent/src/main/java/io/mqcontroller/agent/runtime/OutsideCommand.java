@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.runtime;
 
-import io.mqcontroller.proto.config.Secrets;
+import io.mqcontroller.shared.config.Secrets;
 import java.io.File;
 import java.io.IOException;
 import java.util.List;

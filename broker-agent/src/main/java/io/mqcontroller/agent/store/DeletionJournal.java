@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.store;
 
-import io.mqcontroller.proto.files.FileSync;
+import io.mqcontroller.shared.files.FileSync;
 import java.io.DataInput;
 import java.io.FileOutputStream;
 import java.io.IOException;

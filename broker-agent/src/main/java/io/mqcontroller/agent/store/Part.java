@@ -1,8 +1,8 @@
 package io.mqcontroller.agent.store;
 
-import io.mqcontroller.proto.config.BrokerState;
-import io.mqcontroller.proto.config.StoreFiles;
-import io.mqcontroller.proto.files.Mounts;
+import io.mqcontroller.shared.broker.BrokerState;
+import io.mqcontroller.shared.broker.StoreFiles;
+import io.mqcontroller.shared.files.Mounts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.store;
 
-import io.mqcontroller.proto.config.StoreFiles;
-import io.mqcontroller.proto.files.FileSync;
+import io.mqcontroller.shared.broker.StoreFiles;
+import io.mqcontroller.shared.files.FileSync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.store;
 
 import io.mqcontroller.agent.store.Finding.Remedy;
-import io.mqcontroller.proto.config.StoreFiles;
+import io.mqcontroller.shared.broker.StoreFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.mqcontroller.agent.store;
 
 import io.mqcontroller.agent.store.QueueSamples.Verdict;
-import io.mqcontroller.proto.config.StoreFiles;
-import io.mqcontroller.proto.config.StoreSetAside;
+import io.mqcontroller.shared.broker.StoreFiles;
+import io.mqcontroller.shared.broker.StoreSetAside;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package io.mqcontroller.agent.truncated;
 
-import io.mqcontroller.proto.config.StoreSetAside;
 import io.mqcontroller.proto.controller.TruncationRequest;
 import io.mqcontroller.proto.controller.TruncationResponse;
+import io.mqcontroller.shared.broker.StoreSetAside;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

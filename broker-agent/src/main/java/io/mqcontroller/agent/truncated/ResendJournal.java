@@ -2,7 +2,7 @@ package io.mqcontroller.agent.truncated;
 
 import io.mqcontroller.agent.log.LogRecord;
 import io.mqcontroller.proto.controller.PendingResendFile;
-import io.mqcontroller.proto.files.FileSync;
+import io.mqcontroller.shared.files.FileSync;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.channels.Channels;

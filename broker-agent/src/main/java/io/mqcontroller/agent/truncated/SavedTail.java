@@ -6,7 +6,7 @@ import io.mqcontroller.proto.controller.SavedTailFile;
 import io.mqcontroller.proto.controller.TruncationAck;
 import io.mqcontroller.proto.controller.TruncationState;
 import io.mqcontroller.proto.controller.TruncationSummary;
-import io.mqcontroller.proto.files.FileSync;
+import io.mqcontroller.shared.files.FileSync;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -3,7 +3,7 @@ package io.mqcontroller.agent.boot;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.proto.config.BrokerState;
+import io.mqcontroller.shared.broker.BrokerState;
 import java.io.File;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;

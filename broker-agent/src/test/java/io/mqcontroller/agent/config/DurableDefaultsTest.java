@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.replica.Durability;
 import io.mqcontroller.agent.runtime.AgentConfig;
-import io.mqcontroller.proto.config.RewrittenFile;
+import io.mqcontroller.shared.broker.RewrittenFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

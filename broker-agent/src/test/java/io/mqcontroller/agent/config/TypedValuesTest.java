@@ -3,7 +3,7 @@ package io.mqcontroller.agent.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.proto.config.BrokerDefaults;
+import io.mqcontroller.shared.broker.BrokerDefaults;
 import java.util.List;
 import java.util.Properties;
 import org.apache.rocketmq.common.BrokerConfig;

@@ -3,7 +3,7 @@ package io.mqcontroller.agent.core;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.proto.config.SettingValues;
+import io.mqcontroller.shared.config.SettingValues;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

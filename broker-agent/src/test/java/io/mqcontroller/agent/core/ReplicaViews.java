@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.core;
 
-import io.mqcontroller.proto.config.PeerProfile;
+import io.mqcontroller.shared.broker.PeerProfile;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 

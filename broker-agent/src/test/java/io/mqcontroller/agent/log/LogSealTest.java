@@ -11,7 +11,7 @@ import io.mqcontroller.agent.peers.Peers;
 import io.mqcontroller.agent.replication.StoreReplica;
 import io.mqcontroller.agent.replication.StoreScenario;
 import io.mqcontroller.agent.runtime.AgentRequest;
-import io.mqcontroller.proto.config.ReplicationTlsMode;
+import io.mqcontroller.shared.broker.ReplicationTlsMode;
 import java.util.List;
 import java.util.Map;
 import org.apache.rocketmq.remoting.protocol.EpochEntry;

@@ -7,7 +7,7 @@ import io.mqcontroller.aged.AgedStore;
 import io.mqcontroller.agent.queues.QueueId;
 import io.mqcontroller.agent.replication.LifecycleGroup.Kind;
 import io.mqcontroller.agent.replication.LifecycleGroup.Storage;
-import io.mqcontroller.proto.config.BrokerState;
+import io.mqcontroller.shared.broker.BrokerState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

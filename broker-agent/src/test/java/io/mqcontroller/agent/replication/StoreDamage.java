@@ -1,10 +1,10 @@
 package io.mqcontroller.agent.replication;
 
-import static io.mqcontroller.proto.config.BrokerState.COMMIT_LOG;
-import static io.mqcontroller.proto.config.BrokerState.COMPACTION_LOGS;
-import static io.mqcontroller.proto.config.BrokerState.EPOCHS;
+import static io.mqcontroller.shared.broker.BrokerState.COMMIT_LOG;
+import static io.mqcontroller.shared.broker.BrokerState.COMPACTION_LOGS;
+import static io.mqcontroller.shared.broker.BrokerState.EPOCHS;
 
-import io.mqcontroller.proto.config.BrokerState;
+import io.mqcontroller.shared.broker.BrokerState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mqcontroller.agent.compatibility.FormatFacts;
 import io.mqcontroller.agent.core.Identity;
-import io.mqcontroller.proto.config.StoreFiles;
 import io.mqcontroller.raft.compatibility.ReleasedFiles;
+import io.mqcontroller.shared.broker.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,7 +11,7 @@ import io.mqcontroller.agent.services.pops.PopRecords;
 import io.mqcontroller.agent.services.progress.ProgressSync;
 import io.mqcontroller.agent.services.progress.SyncedOffsets;
 import io.mqcontroller.agent.store.SyncedCopies;
-import io.mqcontroller.proto.config.StoreFiles;
+import io.mqcontroller.shared.broker.StoreFiles;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -9,7 +9,7 @@ import io.mqcontroller.agent.replication.StoreTruncation;
 import io.mqcontroller.agent.services.progress.ProgressSync;
 import io.mqcontroller.agent.services.timer.SyncedCheckpoint;
 import io.mqcontroller.agent.store.SyncedCopies;
-import io.mqcontroller.proto.config.StoreFiles;
+import io.mqcontroller.shared.broker.StoreFiles;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;

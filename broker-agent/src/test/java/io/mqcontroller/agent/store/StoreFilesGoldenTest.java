@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.mqcontroller.agent.compatibility.FormatFacts;
-import io.mqcontroller.proto.config.BrokerState;
-import io.mqcontroller.proto.config.StoreFiles;
 import io.mqcontroller.raft.compatibility.GoldenFiles;
 import io.mqcontroller.raft.compatibility.ReleasedFiles;
+import io.mqcontroller.shared.broker.BrokerState;
+import io.mqcontroller.shared.broker.StoreFiles;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.mqcontroller.proto.config.StoreFiles;
-import io.mqcontroller.proto.config.StoreSetAside;
+import io.mqcontroller.shared.broker.StoreFiles;
+import io.mqcontroller.shared.broker.StoreSetAside;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.proto.config.StoreFiles;
-import io.mqcontroller.proto.config.StoreSetAside;
 import io.mqcontroller.proto.controller.TruncationRequest;
 import io.mqcontroller.proto.controller.TruncationResponse;
+import io.mqcontroller.shared.broker.StoreFiles;
+import io.mqcontroller.shared.broker.StoreSetAside;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.mqcontroller.controller.api;
 
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
-import io.mqcontroller.proto.config.PeerProfile;
+import io.mqcontroller.shared.broker.PeerProfile;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.mqcontroller.controller.config;
 
-import io.mqcontroller.proto.config.ConfigFile;
-import io.mqcontroller.proto.config.Setting;
+import io.mqcontroller.shared.config.ConfigFile;
+import io.mqcontroller.shared.config.Setting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.mqcontroller.controller.config;
 
-import static io.mqcontroller.proto.log.Quoted.quoted;
+import static io.mqcontroller.shared.log.Quoted.quoted;
 
 import io.mqcontroller.controller.config.EffectiveValues.Value;
-import io.mqcontroller.proto.config.ConfigFile;
-import io.mqcontroller.proto.config.Secrets;
-import io.mqcontroller.proto.config.Setting;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.transport.HostPort;
+import io.mqcontroller.shared.config.ConfigFile;
+import io.mqcontroller.shared.config.Secrets;
+import io.mqcontroller.shared.config.Setting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

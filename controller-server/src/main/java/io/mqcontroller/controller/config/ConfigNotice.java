@@ -1,6 +1,6 @@
 package io.mqcontroller.controller.config;
 
-import static io.mqcontroller.proto.log.Quoted.quoted;
+import static io.mqcontroller.shared.log.Quoted.quoted;
 
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;

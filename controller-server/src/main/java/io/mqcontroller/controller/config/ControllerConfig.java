@@ -1,9 +1,9 @@
 package io.mqcontroller.controller.config;
 
-import io.mqcontroller.proto.config.Setting;
-import io.mqcontroller.proto.config.SettingValues;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.transport.HostPort;
+import io.mqcontroller.shared.config.Setting;
+import io.mqcontroller.shared.config.SettingValues;
 import java.nio.file.Path;
 import java.util.SortedMap;
 

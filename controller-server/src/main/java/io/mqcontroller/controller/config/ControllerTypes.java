@@ -1,9 +1,9 @@
 package io.mqcontroller.controller.config;
 
-import io.mqcontroller.proto.config.ConfigFile;
-import io.mqcontroller.proto.config.ValueType;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.transport.HostPort;
+import io.mqcontroller.shared.config.ConfigFile;
+import io.mqcontroller.shared.config.ValueType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.mqcontroller.controller.config;
 
-import io.mqcontroller.proto.config.Secrets;
+import io.mqcontroller.shared.config.Secrets;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;

@@ -1,8 +1,8 @@
 package io.mqcontroller.controller.config;
 
-import io.mqcontroller.proto.config.Secrets;
-import io.mqcontroller.proto.config.Setting;
-import io.mqcontroller.proto.config.SettingValues;
+import io.mqcontroller.shared.config.Secrets;
+import io.mqcontroller.shared.config.Setting;
+import io.mqcontroller.shared.config.SettingValues;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -1,7 +1,7 @@
 package io.mqcontroller.controller.config;
 
-import io.mqcontroller.proto.config.AddressRanges;
-import io.mqcontroller.proto.config.ValueType;
+import io.mqcontroller.shared.config.ValueType;
+import io.mqcontroller.shared.net.AddressRanges;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;

@@ -1,11 +1,11 @@
 package io.mqcontroller.controller.config;
 
-import static io.mqcontroller.proto.config.Setting.Scope.LOCAL;
-import static io.mqcontroller.proto.config.Setting.Trait.SECRET;
+import static io.mqcontroller.shared.config.Setting.Scope.LOCAL;
+import static io.mqcontroller.shared.config.Setting.Trait.SECRET;
 
-import io.mqcontroller.proto.config.Setting;
-import io.mqcontroller.proto.config.SettingTable;
-import io.mqcontroller.proto.config.ValueType;
+import io.mqcontroller.shared.config.Setting;
+import io.mqcontroller.shared.config.SettingTable;
+import io.mqcontroller.shared.config.ValueType;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedSet;

@@ -1,15 +1,15 @@
 package io.mqcontroller.controller.config;
 
-import static io.mqcontroller.proto.config.Setting.Scope.LOCAL;
-import static io.mqcontroller.proto.config.Setting.Scope.SAME_ON_ALL;
-import static io.mqcontroller.proto.config.Setting.Trait.CHANGEABLE;
-import static io.mqcontroller.proto.config.Setting.Trait.REQUIRED;
+import static io.mqcontroller.shared.config.Setting.Scope.LOCAL;
+import static io.mqcontroller.shared.config.Setting.Scope.SAME_ON_ALL;
+import static io.mqcontroller.shared.config.Setting.Trait.CHANGEABLE;
+import static io.mqcontroller.shared.config.Setting.Trait.REQUIRED;
 
-import io.mqcontroller.proto.config.Setting;
-import io.mqcontroller.proto.config.SettingTable;
-import io.mqcontroller.proto.config.ValueType;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.transport.HostPort;
+import io.mqcontroller.shared.config.Setting;
+import io.mqcontroller.shared.config.SettingTable;
+import io.mqcontroller.shared.config.ValueType;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;

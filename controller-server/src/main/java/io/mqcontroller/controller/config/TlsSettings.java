@@ -1,6 +1,6 @@
 package io.mqcontroller.controller.config;
 
-import io.mqcontroller.proto.config.Setting;
+import io.mqcontroller.shared.config.Setting;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.mqcontroller.controller.config;
 
 import io.mqcontroller.controller.config.EffectiveValues.Value;
-import io.mqcontroller.proto.config.ConfigFile;
-import io.mqcontroller.proto.config.Setting;
+import io.mqcontroller.shared.config.ConfigFile;
+import io.mqcontroller.shared.config.Setting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

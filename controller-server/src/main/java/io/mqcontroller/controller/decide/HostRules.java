@@ -5,7 +5,7 @@ import io.mqcontroller.controller.state.Binding;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.Origin;
 import io.mqcontroller.controller.state.Replica;
-import io.mqcontroller.proto.config.Addresses;
+import io.mqcontroller.shared.net.Addresses;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package io.mqcontroller.controller.history;
 
-import static io.mqcontroller.proto.log.Quoted.quoted;
+import static io.mqcontroller.shared.log.Quoted.quoted;
 
 import io.mqcontroller.controller.history.EventCause.Code;
 import io.mqcontroller.controller.history.HistoryEvent.Kind;

@@ -4,8 +4,8 @@ import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.Origin;
 import io.mqcontroller.controller.state.ReplicaReport;
-import io.mqcontroller.proto.config.PeerProfile;
 import io.mqcontroller.raft.core.NodeId;
+import io.mqcontroller.shared.broker.PeerProfile;
 import java.util.ArrayList;
 import java.util.List;
 

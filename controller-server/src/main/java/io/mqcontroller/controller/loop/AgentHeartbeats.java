@@ -37,9 +37,9 @@ import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Limits;
 import io.mqcontroller.controller.state.Refusal;
-import io.mqcontroller.proto.config.PeerProfile;
-import io.mqcontroller.proto.config.ReplicationTlsMode;
 import io.mqcontroller.proto.controller.AgentStatus;
+import io.mqcontroller.shared.broker.PeerProfile;
+import io.mqcontroller.shared.broker.ReplicationTlsMode;
 import java.util.Optional;
 import java.util.function.Consumer;
 

@@ -1,6 +1,6 @@
 package io.mqcontroller.controller.loop;
 
-import static io.mqcontroller.proto.log.Quoted.quoted;
+import static io.mqcontroller.shared.log.Quoted.quoted;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.mqcontroller.controller.api.ControllerObserver;

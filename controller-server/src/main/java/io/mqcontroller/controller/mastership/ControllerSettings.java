@@ -1,8 +1,8 @@
 package io.mqcontroller.controller.mastership;
 
 import io.mqcontroller.controller.config.Settings;
-import io.mqcontroller.proto.config.Setting;
-import io.mqcontroller.proto.config.SettingValues;
+import io.mqcontroller.shared.config.Setting;
+import io.mqcontroller.shared.config.SettingValues;
 
 /**
  * Holds the configured values and the limits of the controller loop.

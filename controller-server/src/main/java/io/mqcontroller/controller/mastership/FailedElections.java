@@ -1,12 +1,12 @@
 package io.mqcontroller.controller.mastership;
 
-import static io.mqcontroller.proto.log.Quoted.quoted;
+import static io.mqcontroller.shared.log.Quoted.quoted;
 
 import io.mqcontroller.controller.api.ControllerObserver;
 import io.mqcontroller.controller.decide.EligibilityReport;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.LivenessView;
-import io.mqcontroller.proto.log.LogLimiter;
+import io.mqcontroller.shared.log.LogLimiter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,6 +1,6 @@
 package io.mqcontroller.controller.mastership;
 
-import static io.mqcontroller.proto.log.Quoted.quoted;
+import static io.mqcontroller.shared.log.Quoted.quoted;
 
 import io.mqcontroller.controller.api.ControllerObserver;
 import io.mqcontroller.controller.api.ControllerService.AgentHeartbeat;

@@ -1,7 +1,7 @@
 package io.mqcontroller.controller.mastership;
 
 import io.mqcontroller.controller.config.Settings;
-import io.mqcontroller.proto.config.SettingValues;
+import io.mqcontroller.shared.config.SettingValues;
 
 /**
  * Length of the leases under which masters may take writes without hearing from the leader.

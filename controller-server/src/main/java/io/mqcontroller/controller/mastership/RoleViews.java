@@ -5,7 +5,7 @@ import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
-import io.mqcontroller.proto.config.PeerProfile;
+import io.mqcontroller.shared.broker.PeerProfile;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

@@ -7,7 +7,7 @@ import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.LogMark;
 import io.mqcontroller.controller.state.Replica;
-import io.mqcontroller.proto.config.Release;
+import io.mqcontroller.proto.release.Release;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.DigestOutputStream;

@@ -3,7 +3,7 @@ package io.mqcontroller.controller.replication;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.MetadataRecord;
-import io.mqcontroller.proto.config.Release;
+import io.mqcontroller.proto.release.Release;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 

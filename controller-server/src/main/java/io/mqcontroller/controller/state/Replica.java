@@ -1,6 +1,6 @@
 package io.mqcontroller.controller.state;
 
-import io.mqcontroller.proto.config.Addresses;
+import io.mqcontroller.shared.net.Addresses;
 import java.util.Objects;
 import java.util.OptionalLong;
 

@@ -1,7 +1,7 @@
 package io.mqcontroller.mqctl.admin;
 
 import io.mqcontroller.mqctl.client.Session;
-import io.mqcontroller.proto.config.FileText;
+import io.mqcontroller.shared.config.FileText;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Endpoint;
 import io.mqcontroller.wire.client.ExitCode;

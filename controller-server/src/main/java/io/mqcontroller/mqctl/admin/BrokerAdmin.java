@@ -1,6 +1,6 @@
 package io.mqcontroller.mqctl.admin;
 
-import io.mqcontroller.proto.config.ClientSettings;
+import io.mqcontroller.shared.broker.ClientSettings;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Endpoint;
 import io.mqcontroller.wire.client.ExitCode;

@@ -1,7 +1,7 @@
 package io.mqcontroller.mqctl.client;
 
-import io.mqcontroller.proto.config.BrokerConf;
-import io.mqcontroller.proto.files.FileSync;
+import io.mqcontroller.shared.broker.BrokerConf;
+import io.mqcontroller.shared.files.FileSync;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
 import java.io.IOException;

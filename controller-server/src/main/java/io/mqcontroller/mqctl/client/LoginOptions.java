@@ -5,7 +5,7 @@ import io.mqcontroller.controller.config.ConfigLoader.Loaded;
 import io.mqcontroller.controller.config.Credentials;
 import io.mqcontroller.controller.config.InvalidConfigException;
 import io.mqcontroller.controller.config.TlsSettings;
-import io.mqcontroller.proto.config.FileText;
+import io.mqcontroller.shared.config.FileText;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
 import io.mqcontroller.wire.client.Login;

@@ -1,9 +1,9 @@
 package io.mqcontroller.mqctl.doctor;
 
-import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.proto.controller.ConnectedClients;
 import io.mqcontroller.proto.controller.ConnectionCount;
 import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.shared.text.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

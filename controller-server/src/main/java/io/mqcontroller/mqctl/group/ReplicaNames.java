@@ -1,8 +1,8 @@
 package io.mqcontroller.mqctl.group;
 
-import io.mqcontroller.proto.config.Addresses;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.shared.net.Addresses;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,7 @@
 package io.mqcontroller.mqctl.roll;
 
 import io.mqcontroller.mqctl.client.OnInterrupt;
-import io.mqcontroller.proto.files.FileSync;
+import io.mqcontroller.shared.files.FileSync;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.mqcontroller.mqctl.security;
 
-import io.mqcontroller.proto.config.ConfigFile;
-import io.mqcontroller.proto.config.RewrittenFile;
+import io.mqcontroller.shared.broker.RewrittenFile;
+import io.mqcontroller.shared.config.ConfigFile;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
 import java.io.IOException;

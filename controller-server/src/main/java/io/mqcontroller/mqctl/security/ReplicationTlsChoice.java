@@ -3,7 +3,7 @@ package io.mqcontroller.mqctl.security;
 import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.group.status.ReplicationLinks;
-import io.mqcontroller.proto.config.ReplicationTlsMode;
+import io.mqcontroller.shared.broker.ReplicationTlsMode;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package io.mqcontroller.mqctl.security;
 
 import io.mqcontroller.controller.config.ControllerConfig;
 import io.mqcontroller.controller.config.Settings;
-import io.mqcontroller.proto.config.ConfigFile;
-import io.mqcontroller.proto.config.RoleUri;
 import io.mqcontroller.raft.core.NodeId;
+import io.mqcontroller.shared.config.ConfigFile;
+import io.mqcontroller.shared.net.RoleUri;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
 import io.mqcontroller.wire.tls.CertificateFolder;

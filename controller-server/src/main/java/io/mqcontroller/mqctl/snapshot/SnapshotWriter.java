@@ -1,9 +1,9 @@
 package io.mqcontroller.mqctl.snapshot;
 
 import com.google.protobuf.ByteString;
-import io.mqcontroller.proto.files.FileSync;
-import io.mqcontroller.proto.files.PrivateFiles;
 import io.mqcontroller.proto.snapshot.ClusterSnapshotHeader;
+import io.mqcontroller.shared.files.FileSync;
+import io.mqcontroller.shared.files.PrivateFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;

@@ -5,7 +5,7 @@ import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.SyncStateSet;
-import io.mqcontroller.proto.config.Plural;
+import io.mqcontroller.shared.text.Plural;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package io.mqcontroller.mqctl.upgrade;
 
-import io.mqcontroller.proto.config.ClientSettings;
+import io.mqcontroller.shared.broker.ClientSettings;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.mqcontroller.mqctl.upgrade;
 
 import io.mqcontroller.controller.config.RocketMqKeys;
-import io.mqcontroller.proto.config.BrokerConf;
-import io.mqcontroller.proto.config.StoreFiles;
+import io.mqcontroller.shared.broker.BrokerConf;
+import io.mqcontroller.shared.broker.StoreFiles;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Endpoint;
 import io.mqcontroller.wire.client.ExitCode;

@@ -1,6 +1,6 @@
 package io.mqcontroller.mqctl.upgrade;
 
-import io.mqcontroller.proto.config.StoreFiles;
+import io.mqcontroller.shared.broker.StoreFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

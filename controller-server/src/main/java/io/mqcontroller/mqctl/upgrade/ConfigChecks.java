@@ -1,9 +1,9 @@
 package io.mqcontroller.mqctl.upgrade;
 
-import io.mqcontroller.proto.config.BrokerConf;
-import io.mqcontroller.proto.config.BrokerDefaults;
-import io.mqcontroller.proto.config.ClientSettings;
-import io.mqcontroller.proto.config.StoreFiles;
+import io.mqcontroller.shared.broker.BrokerConf;
+import io.mqcontroller.shared.broker.BrokerDefaults;
+import io.mqcontroller.shared.broker.ClientSettings;
+import io.mqcontroller.shared.broker.StoreFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;

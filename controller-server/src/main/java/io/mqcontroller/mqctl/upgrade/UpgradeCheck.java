@@ -1,7 +1,7 @@
 package io.mqcontroller.mqctl.upgrade;
 
 import io.mqcontroller.mqctl.report.Units;
-import io.mqcontroller.proto.config.Plural;
+import io.mqcontroller.shared.text.Plural;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.mqcontroller.server.access;
 
-import static io.mqcontroller.proto.log.Quoted.quoted;
+import static io.mqcontroller.shared.log.Quoted.quoted;
 
 import com.google.protobuf.ByteString;
 import io.mqcontroller.controller.config.AccessSettings;
@@ -9,12 +9,12 @@ import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Origin;
 import io.mqcontroller.proto.frame.SecretProof;
-import io.mqcontroller.proto.log.LogLimiter;
 import io.mqcontroller.server.access.Caller.Proof;
 import io.mqcontroller.server.access.FailedAuthentications.Protocol;
 import io.mqcontroller.server.access.Users.User;
 import io.mqcontroller.server.port.ClientText;
 import io.mqcontroller.server.port.RemoteAddress;
+import io.mqcontroller.shared.log.LogLimiter;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import java.util.List;

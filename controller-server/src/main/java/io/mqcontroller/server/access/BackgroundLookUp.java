@@ -1,6 +1,6 @@
 package io.mqcontroller.server.access;
 
-import static io.mqcontroller.proto.log.Quoted.quoted;
+import static io.mqcontroller.shared.log.Quoted.quoted;
 
 import java.io.IOException;
 import java.net.InetAddress;

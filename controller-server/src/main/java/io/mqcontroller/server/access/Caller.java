@@ -1,7 +1,7 @@
 package io.mqcontroller.server.access;
 
 import io.mqcontroller.controller.config.UserRole;
-import io.mqcontroller.proto.config.GroupLimit;
+import io.mqcontroller.shared.net.GroupLimit;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package io.mqcontroller.server.access;
 
 import io.mqcontroller.controller.config.CertificateRole;
 import io.mqcontroller.controller.config.UserRole;
-import io.mqcontroller.proto.config.GroupLimit;
-import io.mqcontroller.proto.config.RoleUri;
+import io.mqcontroller.shared.net.GroupLimit;
+import io.mqcontroller.shared.net.RoleUri;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package io.mqcontroller.server.access;
 
 import io.mqcontroller.controller.state.Origin;
 import io.mqcontroller.controller.state.Origin.Trust;
-import io.mqcontroller.proto.config.AddressRanges;
-import io.mqcontroller.proto.config.Secrets;
+import io.mqcontroller.shared.config.Secrets;
+import io.mqcontroller.shared.net.AddressRanges;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.mqcontroller.server.access;
 
-import static io.mqcontroller.proto.log.Quoted.quoted;
+import static io.mqcontroller.shared.log.Quoted.quoted;
 
-import io.mqcontroller.proto.log.LogLimiter;
 import io.mqcontroller.server.port.ClientText;
+import io.mqcontroller.shared.log.LogLimiter;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Locale;

@@ -2,8 +2,8 @@ package io.mqcontroller.server.access;
 
 import io.mqcontroller.controller.decide.HostRules;
 import io.mqcontroller.controller.state.ClusterMetadata;
-import io.mqcontroller.proto.config.AddressRanges;
-import io.mqcontroller.proto.config.Addresses;
+import io.mqcontroller.shared.net.AddressRanges;
+import io.mqcontroller.shared.net.Addresses;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

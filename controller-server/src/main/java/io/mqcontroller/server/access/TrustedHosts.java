@@ -1,9 +1,9 @@
 package io.mqcontroller.server.access;
 
 import io.mqcontroller.controller.config.HostList;
-import io.mqcontroller.proto.config.AddressRanges;
-import io.mqcontroller.proto.config.AddressRanges.Range;
 import io.mqcontroller.raft.core.NodeId;
+import io.mqcontroller.shared.net.AddressRanges;
+import io.mqcontroller.shared.net.AddressRanges.Range;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

@@ -1,7 +1,7 @@
 package io.mqcontroller.server.console;
 
-import io.mqcontroller.proto.config.FileText;
-import io.mqcontroller.proto.config.Secrets;
+import io.mqcontroller.shared.config.FileText;
+import io.mqcontroller.shared.config.Secrets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

@@ -1,9 +1,8 @@
 package io.mqcontroller.server.daemon;
 
-import static io.mqcontroller.proto.log.Quoted.quoted;
+import static io.mqcontroller.shared.log.Quoted.quoted;
 
 import io.mqcontroller.controller.config.ControllerConfig;
-import io.mqcontroller.proto.files.PrivateFiles;
 import io.mqcontroller.raft.core.Configuration;
 import io.mqcontroller.raft.core.ConfiguredMember;
 import io.mqcontroller.raft.core.NodeId;
@@ -14,6 +13,7 @@ import io.mqcontroller.raft.log.NumberedStore;
 import io.mqcontroller.raft.log.SelfRepairingLogStore;
 import io.mqcontroller.raft.log.StoreOwner;
 import io.mqcontroller.server.port.ControllerMembers;
+import io.mqcontroller.shared.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.security.SecureRandom;

@@ -1,6 +1,6 @@
 package io.mqcontroller.server.daemon;
 
-import static io.mqcontroller.proto.log.Quoted.quoted;
+import static io.mqcontroller.shared.log.Quoted.quoted;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;

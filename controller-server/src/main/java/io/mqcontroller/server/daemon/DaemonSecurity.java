@@ -1,12 +1,10 @@
 package io.mqcontroller.server.daemon;
 
-import static io.mqcontroller.proto.log.Quoted.quoted;
+import static io.mqcontroller.shared.log.Quoted.quoted;
 
 import io.mqcontroller.controller.config.AccessSettings;
 import io.mqcontroller.controller.config.ConfigLoader.Loaded;
 import io.mqcontroller.controller.config.ControllerConfig;
-import io.mqcontroller.proto.files.FileSync;
-import io.mqcontroller.proto.log.LogLimiter;
 import io.mqcontroller.raft.core.RaftStatus;
 import io.mqcontroller.raft.core.RoleName;
 import io.mqcontroller.raft.transport.EventLoops;
@@ -21,6 +19,8 @@ import io.mqcontroller.server.http.HealthCheck;
 import io.mqcontroller.server.remoting.BrokerAccess;
 import io.mqcontroller.server.remoting.BrokerRoutes;
 import io.mqcontroller.server.tls.ControllerTls;
+import io.mqcontroller.shared.files.FileSync;
+import io.mqcontroller.shared.log.LogLimiter;
 import io.mqcontroller.wire.client.Login;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package io.mqcontroller.server.daemon;
 
-import static io.mqcontroller.proto.log.Quoted.quoted;
+import static io.mqcontroller.shared.log.Quoted.quoted;
 
 import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.proto.controller.SavedHistory;
-import io.mqcontroller.proto.files.FileSync;
 import io.mqcontroller.server.messages.EventAnswers;
+import io.mqcontroller.shared.files.FileSync;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

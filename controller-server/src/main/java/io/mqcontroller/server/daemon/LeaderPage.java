@@ -1,6 +1,6 @@
 package io.mqcontroller.server.daemon;
 
-import static io.mqcontroller.proto.log.Quoted.quoted;
+import static io.mqcontroller.shared.log.Quoted.quoted;
 
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ConfigReply;

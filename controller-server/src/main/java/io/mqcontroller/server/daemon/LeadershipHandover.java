@@ -1,6 +1,6 @@
 package io.mqcontroller.server.daemon;
 
-import static io.mqcontroller.proto.log.Quoted.quoted;
+import static io.mqcontroller.shared.log.Quoted.quoted;
 
 import io.mqcontroller.raft.core.RoleName;
 import io.mqcontroller.raft.node.RaftNode;

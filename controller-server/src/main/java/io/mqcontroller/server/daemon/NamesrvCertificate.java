@@ -1,8 +1,8 @@
 package io.mqcontroller.server.daemon;
 
-import io.mqcontroller.proto.config.CertificateNames;
-import io.mqcontroller.proto.config.FileWatch;
-import io.mqcontroller.proto.config.RoleUri;
+import io.mqcontroller.shared.config.FileWatch;
+import io.mqcontroller.shared.net.CertificateNames;
+import io.mqcontroller.shared.net.RoleUri;
 import io.mqcontroller.wire.tls.Certificates;
 import io.mqcontroller.wire.tls.CertifiedKey;
 import java.io.IOException;

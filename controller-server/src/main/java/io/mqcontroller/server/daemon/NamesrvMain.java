@@ -1,8 +1,8 @@
 package io.mqcontroller.server.daemon;
 
-import io.mqcontroller.proto.config.ConfigFile;
-import io.mqcontroller.proto.config.Secrets;
-import io.mqcontroller.proto.files.PrivateFiles;
+import io.mqcontroller.shared.config.ConfigFile;
+import io.mqcontroller.shared.config.Secrets;
+import io.mqcontroller.shared.files.PrivateFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package io.mqcontroller.server.daemon;
 
-import io.mqcontroller.proto.config.Secrets;
+import io.mqcontroller.shared.config.Secrets;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Properties;

@@ -1,6 +1,6 @@
 package io.mqcontroller.server.http;
 
-import static io.mqcontroller.proto.log.Quoted.quoted;
+import static io.mqcontroller.shared.log.Quoted.quoted;
 
 import io.mqcontroller.server.access.Caller;
 import io.mqcontroller.server.http.HttpPage.Answer;

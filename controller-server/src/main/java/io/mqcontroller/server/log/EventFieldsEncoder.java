@@ -2,7 +2,7 @@ package io.mqcontroller.server.log;
 
 import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import io.mqcontroller.proto.log.Quoted;
+import io.mqcontroller.shared.log.Quoted;
 import java.util.Collection;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -5,7 +5,7 @@ import ch.qos.logback.classic.pattern.ClassicConverter;
 import ch.qos.logback.classic.pattern.ThrowableProxyConverter;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
-import io.mqcontroller.proto.log.Quoted;
+import io.mqcontroller.shared.log.Quoted;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;

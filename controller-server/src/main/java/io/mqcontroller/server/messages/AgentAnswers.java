@@ -10,8 +10,6 @@ import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Replica;
-import io.mqcontroller.proto.config.PeerProfile;
-import io.mqcontroller.proto.config.ReplicationTlsMode;
 import io.mqcontroller.proto.controller.DrainReply;
 import io.mqcontroller.proto.controller.DrainedReplica;
 import io.mqcontroller.proto.controller.ElectMasterReply;
@@ -24,6 +22,8 @@ import io.mqcontroller.proto.controller.Redundancy;
 import io.mqcontroller.proto.controller.ReplicaView;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.SwitchOverReply;
+import io.mqcontroller.shared.broker.PeerProfile;
+import io.mqcontroller.shared.broker.ReplicationTlsMode;
 
 /** Writes the content of answers to agents and tools: groups, elections, drains and leases as protobuf messages. */
 public final class AgentAnswers {

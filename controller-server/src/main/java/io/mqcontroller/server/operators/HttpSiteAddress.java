@@ -1,6 +1,6 @@
 package io.mqcontroller.server.operators;
 
-import io.mqcontroller.proto.config.Addresses;
+import io.mqcontroller.shared.net.Addresses;
 import java.util.Map;
 
 /** Works out where the HTTP port of a controller is reached. */

@@ -1,7 +1,6 @@
 package io.mqcontroller.server.operators;
 
 import io.mqcontroller.controller.reports.StateMessages;
-import io.mqcontroller.proto.config.Addresses;
 import io.mqcontroller.proto.controller.AgentVersion;
 import io.mqcontroller.proto.controller.FailedCheck;
 import io.mqcontroller.proto.controller.FeatureUse;
@@ -20,6 +19,7 @@ import io.mqcontroller.server.members.NodeInspector;
 import io.mqcontroller.server.members.NodeInspector.Inspection;
 import io.mqcontroller.server.port.ControllerMembers;
 import io.mqcontroller.server.port.PortTls;
+import io.mqcontroller.shared.net.Addresses;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.SortedMap;

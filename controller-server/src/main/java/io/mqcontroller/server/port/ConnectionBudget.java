@@ -1,10 +1,10 @@
 package io.mqcontroller.server.port;
 
-import static io.mqcontroller.proto.log.Quoted.quoted;
+import static io.mqcontroller.shared.log.Quoted.quoted;
 
 import io.mqcontroller.proto.frame.Admitted;
 import io.mqcontroller.proto.frame.InputBuffer;
-import io.mqcontroller.proto.log.LogLimiter;
+import io.mqcontroller.shared.log.LogLimiter;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;

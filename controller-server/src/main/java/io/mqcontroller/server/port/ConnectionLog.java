@@ -1,8 +1,8 @@
 package io.mqcontroller.server.port;
 
-import static io.mqcontroller.proto.log.Quoted.quoted;
+import static io.mqcontroller.shared.log.Quoted.quoted;
 
-import io.mqcontroller.proto.log.LogLimiter;
+import io.mqcontroller.shared.log.LogLimiter;
 import io.mqcontroller.wire.CloseReason;
 import io.netty.channel.Channel;
 import org.slf4j.Logger;

@@ -1,10 +1,10 @@
 package io.mqcontroller.server.port;
 
-import static io.mqcontroller.proto.log.Quoted.quoted;
+import static io.mqcontroller.shared.log.Quoted.quoted;
 
-import io.mqcontroller.proto.log.LogLimiter;
 import io.mqcontroller.server.port.RpcObserver.Protocol;
 import io.mqcontroller.server.port.RpcObserver.Turned;
+import io.mqcontroller.shared.log.LogLimiter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;

@@ -1,6 +1,6 @@
 package io.mqcontroller.server.remoting;
 
-import static io.mqcontroller.proto.log.Quoted.quoted;
+import static io.mqcontroller.shared.log.Quoted.quoted;
 
 import io.mqcontroller.controller.api.RoleNotifier;
 import io.mqcontroller.controller.state.BrokerGroup;

@@ -1,11 +1,11 @@
 package io.mqcontroller.server.remoting;
 
-import io.mqcontroller.proto.config.Secrets;
 import io.mqcontroller.server.access.AccessControl;
 import io.mqcontroller.server.access.Caller;
 import io.mqcontroller.server.access.Caller.Proof;
 import io.mqcontroller.server.access.ReplicaClaim;
 import io.mqcontroller.server.access.Right;
+import io.mqcontroller.shared.config.Secrets;
 import io.mqcontroller.wire.remoting.Field;
 import io.mqcontroller.wire.remoting.IncomingFrame;
 import io.mqcontroller.wire.remoting.RequestSignature;

@@ -1,12 +1,12 @@
 package io.mqcontroller.server.tls;
 
-import static io.mqcontroller.proto.log.Quoted.quoted;
+import static io.mqcontroller.shared.log.Quoted.quoted;
 
 import io.mqcontroller.controller.config.InvalidConfigException;
 import io.mqcontroller.controller.config.TlsSettings;
 import io.mqcontroller.controller.config.TlsSource;
-import io.mqcontroller.proto.config.CertificateNames;
 import io.mqcontroller.server.port.PortTls;
+import io.mqcontroller.shared.net.CertificateNames;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;

@@ -1,6 +1,6 @@
 package io.mqcontroller.server.tls;
 
-import static io.mqcontroller.proto.log.Quoted.quoted;
+import static io.mqcontroller.shared.log.Quoted.quoted;
 
 import io.mqcontroller.wire.tls.CertificateTemplate;
 import io.mqcontroller.wire.tls.Certificates;

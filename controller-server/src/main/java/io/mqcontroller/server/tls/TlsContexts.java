@@ -2,8 +2,8 @@ package io.mqcontroller.server.tls;
 
 import io.mqcontroller.controller.config.TlsSettings;
 import io.mqcontroller.controller.config.TlsSettings.ClientCertificate;
-import io.mqcontroller.proto.config.CertificateNames;
-import io.mqcontroller.proto.config.RoleUri;
+import io.mqcontroller.shared.net.CertificateNames;
+import io.mqcontroller.shared.net.RoleUri;
 import io.mqcontroller.wire.tls.Certificates;
 import io.mqcontroller.wire.tls.CertifiedKey;
 import io.mqcontroller.wire.tls.ToolTls;

@@ -1,7 +1,7 @@
 package io.mqcontroller.wire.client;
 
-import io.mqcontroller.proto.config.Addresses;
 import io.mqcontroller.raft.transport.HostPort;
+import io.mqcontroller.shared.net.Addresses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,8 +1,5 @@
 package io.mqcontroller.wire.client;
 
-import io.mqcontroller.proto.config.CertificateNames;
-import io.mqcontroller.proto.config.Release;
-import io.mqcontroller.proto.config.RoleUri;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ClientHello;
 import io.mqcontroller.proto.controller.NodeKind;
@@ -12,6 +9,9 @@ import io.mqcontroller.proto.controller.ServerHello;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.proto.frame.SecretProof;
+import io.mqcontroller.proto.release.Release;
+import io.mqcontroller.shared.net.CertificateNames;
+import io.mqcontroller.shared.net.RoleUri;
 import io.mqcontroller.wire.tls.ToolTls;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;

@@ -1,11 +1,11 @@
 package io.mqcontroller.wire.tls;
 
-import io.mqcontroller.proto.config.BrokerConf;
-import io.mqcontroller.proto.config.CertificateNames;
-import io.mqcontroller.proto.config.ConfigFile;
-import io.mqcontroller.proto.config.GroupLimit;
-import io.mqcontroller.proto.config.RoleUri;
-import io.mqcontroller.proto.files.FileSync;
+import io.mqcontroller.shared.broker.BrokerConf;
+import io.mqcontroller.shared.config.ConfigFile;
+import io.mqcontroller.shared.files.FileSync;
+import io.mqcontroller.shared.net.CertificateNames;
+import io.mqcontroller.shared.net.GroupLimit;
+import io.mqcontroller.shared.net.RoleUri;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.net.URLDecoder;

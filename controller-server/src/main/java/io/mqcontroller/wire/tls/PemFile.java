@@ -1,6 +1,6 @@
 package io.mqcontroller.wire.tls;
 
-import io.mqcontroller.proto.config.FileText;
+import io.mqcontroller.shared.config.FileText;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;

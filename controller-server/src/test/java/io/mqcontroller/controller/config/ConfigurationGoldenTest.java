@@ -1,7 +1,7 @@
 package io.mqcontroller.controller.config;
 
-import io.mqcontroller.proto.config.Setting;
 import io.mqcontroller.raft.compatibility.GoldenFiles;
+import io.mqcontroller.shared.config.Setting;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

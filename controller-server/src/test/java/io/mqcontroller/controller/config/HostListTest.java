@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.proto.config.AddressRanges;
+import io.mqcontroller.shared.net.AddressRanges;
 import java.net.InetAddress;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

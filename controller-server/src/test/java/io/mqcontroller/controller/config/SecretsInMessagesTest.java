@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.proto.config.BrokerConf;
-import io.mqcontroller.proto.config.ConfigFile;
+import io.mqcontroller.shared.broker.BrokerConf;
+import io.mqcontroller.shared.config.ConfigFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.state.AckRule;
-import io.mqcontroller.proto.config.PeerProfile;
-import io.mqcontroller.proto.config.ReplicationTlsMode;
 import io.mqcontroller.proto.controller.AgentStatus;
+import io.mqcontroller.shared.broker.PeerProfile;
+import io.mqcontroller.shared.broker.ReplicationTlsMode;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,6 @@
 package io.mqcontroller.controller.loop;
 
 import io.mqcontroller.controller.replication.Consensus;
-import io.mqcontroller.proto.config.Release;
 import io.mqcontroller.raft.core.Bytes;
 import io.mqcontroller.raft.core.Entry;
 import io.mqcontroller.raft.core.EntryKind;
@@ -11,6 +10,7 @@ import io.mqcontroller.raft.core.ProposalId;
 import io.mqcontroller.raft.core.Rejection;
 import io.mqcontroller.raft.node.ProposalResult;
 import io.mqcontroller.raft.node.ReadResult;
+import io.mqcontroller.proto.release.Release;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

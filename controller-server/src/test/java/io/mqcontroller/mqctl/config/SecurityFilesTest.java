@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.mqcontroller.mqctl.MqctlRun;
-import io.mqcontroller.proto.config.BrokerConf;
-import io.mqcontroller.proto.config.ConfigFile;
+import io.mqcontroller.shared.broker.BrokerConf;
+import io.mqcontroller.shared.config.ConfigFile;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

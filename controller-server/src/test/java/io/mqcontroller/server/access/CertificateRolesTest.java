@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mqcontroller.controller.config.CertificateRole;
 import io.mqcontroller.controller.config.UserRole;
-import io.mqcontroller.proto.config.GroupLimit;
-import io.mqcontroller.proto.config.RoleUri;
 import io.mqcontroller.server.access.CertificateRoles.Holder;
+import io.mqcontroller.shared.net.GroupLimit;
+import io.mqcontroller.shared.net.RoleUri;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package io.mqcontroller.it.broker;
 
-import io.mqcontroller.proto.config.BrokerState;
-import io.mqcontroller.proto.config.StoreFiles;
+import io.mqcontroller.shared.broker.BrokerState;
+import io.mqcontroller.shared.broker.StoreFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package io.mqcontroller.raft.log;
 
-import static io.mqcontroller.proto.log.Quoted.quoted;
+import static io.mqcontroller.shared.log.Quoted.quoted;
 
 import io.mqcontroller.raft.core.RecoveredState;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.mqcontroller.raft.log;
 
-import io.mqcontroller.proto.files.FileSync;
 import io.mqcontroller.raft.core.Effect;
 import io.mqcontroller.raft.core.HardState;
 import io.mqcontroller.raft.core.RecoveredState;
+import io.mqcontroller.shared.files.FileSync;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

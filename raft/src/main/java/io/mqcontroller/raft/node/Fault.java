@@ -1,6 +1,6 @@
 package io.mqcontroller.raft.node;
 
-import static io.mqcontroller.proto.log.Quoted.quoted;
+import static io.mqcontroller.shared.log.Quoted.quoted;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;

@@ -1,6 +1,6 @@
 package io.mqcontroller.raft.node;
 
-import static io.mqcontroller.proto.log.Quoted.quoted;
+import static io.mqcontroller.shared.log.Quoted.quoted;
 
 import io.mqcontroller.raft.core.RaftStatus;
 import io.mqcontroller.raft.core.StoreHealth;

@@ -1,6 +1,6 @@
 package io.mqcontroller.raft.transport;
 
-import io.mqcontroller.proto.config.Addresses;
+import io.mqcontroller.shared.net.Addresses;
 import java.net.InetSocketAddress;
 import java.util.Locale;
 import java.util.Objects;

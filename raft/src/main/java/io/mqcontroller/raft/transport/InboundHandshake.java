@@ -2,7 +2,6 @@ package io.mqcontroller.raft.transport;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
-import io.mqcontroller.proto.config.Release;
 import io.mqcontroller.proto.frame.Admitted;
 import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.proto.frame.FrameWriter;
@@ -13,6 +12,7 @@ import io.mqcontroller.proto.raft.HelloReply;
 import io.mqcontroller.proto.raft.PeerFrame;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.transport.Admission.Refused;
+import io.mqcontroller.proto.release.Release;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;

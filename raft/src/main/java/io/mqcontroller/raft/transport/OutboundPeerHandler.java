@@ -1,7 +1,6 @@
 package io.mqcontroller.raft.transport;
 
 import com.google.protobuf.ByteString;
-import io.mqcontroller.proto.config.Release;
 import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.proto.frame.FrameWriter;
 import io.mqcontroller.proto.frame.SecretProof;
@@ -10,6 +9,7 @@ import io.mqcontroller.proto.raft.HelloReply;
 import io.mqcontroller.proto.raft.PeerFrame;
 import io.mqcontroller.proto.raft.Ping;
 import io.mqcontroller.raft.core.NodeId;
+import io.mqcontroller.proto.release.Release;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;

@@ -1,13 +1,13 @@
 package io.mqcontroller.raft.transport;
 
-import static io.mqcontroller.proto.log.Quoted.quoted;
+import static io.mqcontroller.shared.log.Quoted.quoted;
 
-import io.mqcontroller.proto.config.Release;
 import io.mqcontroller.proto.frame.FrameDecoder;
 import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.proto.frame.FrameWriter;
 import io.mqcontroller.proto.raft.HelloRefusal;
 import io.mqcontroller.raft.core.NodeId;
+import io.mqcontroller.proto.release.Release;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;

@@ -1,10 +1,10 @@
 package io.mqcontroller.raft.transport;
 
-import static io.mqcontroller.proto.log.Quoted.quoted;
+import static io.mqcontroller.shared.log.Quoted.quoted;
 
-import io.mqcontroller.proto.config.Addresses;
-import io.mqcontroller.proto.config.Release;
 import io.mqcontroller.raft.core.NodeId;
+import io.mqcontroller.proto.release.Release;
+import io.mqcontroller.shared.net.Addresses;
 import java.net.InetSocketAddress;
 import java.util.Collections;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.mqcontroller.raft.transport;
 
-import io.mqcontroller.proto.config.Release;
 import io.mqcontroller.proto.raft.Hello;
 import io.mqcontroller.proto.raft.HelloReply;
+import io.mqcontroller.proto.release.Release;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;

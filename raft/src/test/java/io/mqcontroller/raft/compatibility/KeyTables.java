@@ -2,7 +2,7 @@ package io.mqcontroller.raft.compatibility;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mqcontroller.proto.config.Setting;
+import io.mqcontroller.shared.config.Setting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,7 +11,7 @@ import io.mqcontroller.agent.peers.authentication.ReplicaQuestions;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.runtime.ControllerAccess.User;
 import io.mqcontroller.agent.runtime.HostTrust;
-import io.mqcontroller.proto.config.AddressRanges;
+import io.mqcontroller.shared.net.AddressRanges;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import java.io.IOException;

@@ -11,7 +11,7 @@ import io.mqcontroller.agent.compat.RequestFields;
 import io.mqcontroller.agent.core.Deadlines;
 import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.jobs.TaskQueue;
-import io.mqcontroller.proto.log.LogLimiter;
+import io.mqcontroller.shared.log.LogLimiter;
 import io.netty.channel.ChannelHandlerContext;
 import java.io.IOException;
 import java.util.Comparator;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
  * Holds what a heartbeat tells the controllers about the broker, beyond what the agent's core knows.
  *
  * @param clientSettings the settings that change what clients get, in the form of
- *     {@link io.mqcontroller.proto.config.ClientSettings#changed}
+ *     {@link io.mqcontroller.shared.broker.ClientSettings#changed}
  * @param peerTokenDigest the hash of the token by which other agents recognize this broker's requests
  * @param certificateExpiry empty if the broker has no TLS certificate
  * @param staysElectable whether the replica may stay electable outside the SyncStateSet: it syncs what it confirms, and is consistent

@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.core.reports;
 
-import io.mqcontroller.proto.config.ReplicationTlsMode;
+import io.mqcontroller.shared.broker.ReplicationTlsMode;
 import org.jspecify.annotations.NullMarked;
 
 /**

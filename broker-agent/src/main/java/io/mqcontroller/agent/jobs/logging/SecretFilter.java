@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.jobs.logging;
 
-import io.mqcontroller.proto.config.Secrets;
+import io.mqcontroller.shared.config.Secrets;
 import java.util.List;
 import org.apache.rocketmq.logging.ch.qos.logback.classic.Level;
 import org.apache.rocketmq.logging.ch.qos.logback.classic.Logger;

@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.log.comparison;
 
-import io.mqcontroller.proto.files.FileSync;
+import io.mqcontroller.shared.files.FileSync;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

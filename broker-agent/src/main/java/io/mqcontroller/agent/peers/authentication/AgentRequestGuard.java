@@ -3,7 +3,7 @@ package io.mqcontroller.agent.peers.authentication;
 import io.mqcontroller.agent.peers.ForwardedConnection;
 import io.mqcontroller.agent.peers.PeerToken;
 import io.mqcontroller.agent.runtime.AgentRequest;
-import io.mqcontroller.proto.config.AddressRanges;
+import io.mqcontroller.shared.net.AddressRanges;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import java.net.InetAddress;

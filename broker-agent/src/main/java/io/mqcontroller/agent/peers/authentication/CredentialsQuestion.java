@@ -3,7 +3,7 @@ package io.mqcontroller.agent.peers.authentication;
 import io.mqcontroller.agent.peers.GroupIdentity;
 import io.mqcontroller.agent.peers.Peers;
 import io.mqcontroller.agent.runtime.AgentRequest;
-import io.mqcontroller.proto.config.ReplicationTlsMode;
+import io.mqcontroller.shared.broker.ReplicationTlsMode;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.OptionalLong;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;

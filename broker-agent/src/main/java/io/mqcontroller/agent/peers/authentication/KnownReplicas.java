@@ -2,9 +2,9 @@ package io.mqcontroller.agent.peers.authentication;
 
 import io.mqcontroller.agent.core.ReplicaView;
 import io.mqcontroller.agent.runtime.HostLookup;
-import io.mqcontroller.proto.config.AddressRanges;
-import io.mqcontroller.proto.config.PeerProfile;
-import io.mqcontroller.proto.config.ReplicationTlsMode;
+import io.mqcontroller.shared.broker.PeerProfile;
+import io.mqcontroller.shared.broker.ReplicationTlsMode;
+import io.mqcontroller.shared.net.AddressRanges;
 import io.netty.channel.Channel;
 import io.netty.util.AttributeKey;
 import java.net.InetAddress;

@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.peers.authentication;
 
-import io.mqcontroller.proto.log.LogLimiter;
+import io.mqcontroller.shared.log.LogLimiter;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 

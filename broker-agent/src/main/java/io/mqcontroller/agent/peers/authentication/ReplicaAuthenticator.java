@@ -6,7 +6,7 @@ import io.mqcontroller.agent.peers.GroupIdentity;
 import io.mqcontroller.agent.peers.authentication.CredentialsQuestion.Answer;
 import io.mqcontroller.agent.peers.tls.Link;
 import io.mqcontroller.agent.peers.tls.ReplicationTls;
-import io.mqcontroller.proto.config.ReplicationTlsMode;
+import io.mqcontroller.shared.broker.ReplicationTlsMode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.peers.authentication;
 
 import io.mqcontroller.agent.runtime.ControllerAccess.User;
-import io.mqcontroller.proto.config.Secrets;
+import io.mqcontroller.shared.config.Secrets;
 import java.util.Objects;
 import java.util.Optional;
 import org.apache.rocketmq.auth.authentication.enums.UserStatus;

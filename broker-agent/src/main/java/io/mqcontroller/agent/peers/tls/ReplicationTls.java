@@ -1,10 +1,10 @@
 package io.mqcontroller.agent.peers.tls;
 
-import static io.mqcontroller.proto.config.ReplicationTlsMode.ENFORCING;
-import static io.mqcontroller.proto.config.ReplicationTlsMode.OFF;
+import static io.mqcontroller.shared.broker.ReplicationTlsMode.ENFORCING;
+import static io.mqcontroller.shared.broker.ReplicationTlsMode.OFF;
 
 import io.mqcontroller.agent.runtime.Clock;
-import io.mqcontroller.proto.config.ReplicationTlsMode;
+import io.mqcontroller.shared.broker.ReplicationTlsMode;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.mqcontroller.agent.peers.tls;
 import io.mqcontroller.agent.config.BrokerSettings;
 import io.mqcontroller.agent.config.TlsFiles;
 import io.mqcontroller.agent.peers.GroupIdentity;
-import io.mqcontroller.proto.config.ReplicationTlsMode;
+import io.mqcontroller.shared.broker.ReplicationTlsMode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;

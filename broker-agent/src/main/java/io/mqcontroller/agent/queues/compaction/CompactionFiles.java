@@ -2,7 +2,7 @@ package io.mqcontroller.agent.queues.compaction;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
-import io.mqcontroller.proto.files.FileSync;
+import io.mqcontroller.shared.files.FileSync;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

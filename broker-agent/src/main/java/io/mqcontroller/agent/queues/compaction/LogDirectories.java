@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.queues.compaction;
 
 import io.mqcontroller.agent.queues.QueueId;
-import io.mqcontroller.proto.files.FileSync;
+import io.mqcontroller.shared.files.FileSync;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

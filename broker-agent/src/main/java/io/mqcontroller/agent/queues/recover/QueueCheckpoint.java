@@ -4,7 +4,7 @@ import io.mqcontroller.agent.queues.QueueId;
 import io.mqcontroller.agent.queues.QueueProtocol;
 import io.mqcontroller.agent.queues.QueueState;
 import io.mqcontroller.agent.store.CheckedBlocks;
-import io.mqcontroller.proto.files.FileSync;
+import io.mqcontroller.shared.files.FileSync;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInput;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.queues.recover;
 
 import io.mqcontroller.agent.store.Segments;
-import io.mqcontroller.proto.config.StoreFiles;
+import io.mqcontroller.shared.broker.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.services.progress;
 
 import io.mqcontroller.agent.store.CheckedBlocks;
-import io.mqcontroller.proto.files.FileSync;
+import io.mqcontroller.shared.files.FileSync;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.file.Path;

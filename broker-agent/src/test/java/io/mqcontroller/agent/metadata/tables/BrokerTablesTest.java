@@ -18,7 +18,7 @@ import io.mqcontroller.agent.peers.Peers;
 import io.mqcontroller.agent.replication.StoreReplica;
 import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.store.SyncedCopies;
-import io.mqcontroller.proto.config.StoreFiles;
+import io.mqcontroller.shared.broker.StoreFiles;
 import io.netty.channel.ChannelHandlerContext;
 import java.io.IOException;
 import java.lang.reflect.Proxy;

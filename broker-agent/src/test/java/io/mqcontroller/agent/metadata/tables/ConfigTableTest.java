@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import io.mqcontroller.agent.compat.StoreInternals;
 import io.mqcontroller.agent.metadata.RoleTerm;
 import io.mqcontroller.agent.store.SyncedCopies;
-import io.mqcontroller.proto.config.StoreFiles;
+import io.mqcontroller.shared.broker.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

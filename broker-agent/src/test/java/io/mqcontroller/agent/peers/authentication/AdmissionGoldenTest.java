@@ -6,7 +6,7 @@ import io.mqcontroller.agent.compatibility.FormatFacts;
 import io.mqcontroller.agent.peers.GroupIdentity;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.runtime.ControllerAccess.User;
-import io.mqcontroller.proto.config.ReplicationTlsMode;
+import io.mqcontroller.shared.broker.ReplicationTlsMode;
 import java.util.List;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.jspecify.annotations.NullMarked;

@@ -12,7 +12,7 @@ import io.mqcontroller.agent.peers.PeerToken;
 import io.mqcontroller.agent.peers.Peers;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.runtime.ControllerAccess.User;
-import io.mqcontroller.proto.config.PeerProfile;
+import io.mqcontroller.shared.broker.PeerProfile;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.util.AttributeKey;

@@ -7,7 +7,7 @@ import io.mqcontroller.agent.peers.GroupIdentity;
 import io.mqcontroller.agent.peers.authentication.CredentialsQuestion.Answer;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.runtime.ControllerAccess.User;
-import io.mqcontroller.proto.config.ReplicationTlsMode;
+import io.mqcontroller.shared.broker.ReplicationTlsMode;
 import io.netty.channel.ChannelHandlerContext;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package io.mqcontroller.agent.peers.authentication;
 
-import static io.mqcontroller.proto.config.ReplicationTlsMode.ENFORCING;
-import static io.mqcontroller.proto.config.ReplicationTlsMode.OFF;
-import static io.mqcontroller.proto.config.ReplicationTlsMode.PERMISSIVE;
+import static io.mqcontroller.shared.broker.ReplicationTlsMode.ENFORCING;
+import static io.mqcontroller.shared.broker.ReplicationTlsMode.OFF;
+import static io.mqcontroller.shared.broker.ReplicationTlsMode.PERMISSIVE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,7 +11,7 @@ import io.mqcontroller.agent.peers.tls.Link;
 import io.mqcontroller.agent.peers.tls.ReplicaCertificates;
 import io.mqcontroller.agent.peers.tls.ReplicationTls;
 import io.mqcontroller.agent.runtime.ControllerAccess.User;
-import io.mqcontroller.proto.config.ReplicationTlsMode;
+import io.mqcontroller.shared.broker.ReplicationTlsMode;
 import io.mqcontroller.wire.tls.CertificateTemplate;
 import io.mqcontroller.wire.tls.CertifiedKey;
 import java.io.IOException;

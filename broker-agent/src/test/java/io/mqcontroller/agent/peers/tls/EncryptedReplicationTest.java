@@ -1,9 +1,9 @@
 package io.mqcontroller.agent.peers.tls;
 
 import static io.mqcontroller.agent.replication.StoreReplica.within;
-import static io.mqcontroller.proto.config.ReplicationTlsMode.ENFORCING;
-import static io.mqcontroller.proto.config.ReplicationTlsMode.OFF;
-import static io.mqcontroller.proto.config.ReplicationTlsMode.PERMISSIVE;
+import static io.mqcontroller.shared.broker.ReplicationTlsMode.ENFORCING;
+import static io.mqcontroller.shared.broker.ReplicationTlsMode.OFF;
+import static io.mqcontroller.shared.broker.ReplicationTlsMode.PERMISSIVE;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,8 +18,8 @@ import io.mqcontroller.agent.peers.authentication.KnownReplicas;
 import io.mqcontroller.agent.peers.authentication.ReplicaAuthenticator;
 import io.mqcontroller.agent.replication.StoreReplica;
 import io.mqcontroller.agent.replication.StoreScenario;
-import io.mqcontroller.proto.config.PeerProfile;
-import io.mqcontroller.proto.config.ReplicationTlsMode;
+import io.mqcontroller.shared.broker.PeerProfile;
+import io.mqcontroller.shared.broker.ReplicationTlsMode;
 import io.netty.handler.ssl.ReferenceCountedOpenSslContext;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.SelfSignedCertificate;

@@ -15,7 +15,7 @@ import io.mqcontroller.agent.replication.LifecycleModel;
 import io.mqcontroller.agent.replication.QueueMutant;
 import io.mqcontroller.agent.replication.StoreReplica;
 import io.mqcontroller.agent.replication.StoreTruncation;
-import io.mqcontroller.proto.files.FileSync;
+import io.mqcontroller.shared.files.FileSync;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.lang.reflect.Field;

@@ -5,7 +5,7 @@ import io.mqcontroller.agent.compat.QueueStorage;
 import io.mqcontroller.agent.replication.StoreReplica;
 import io.mqcontroller.agent.replication.StoreScenario;
 import io.mqcontroller.agent.store.CheckedBlocks;
-import io.mqcontroller.proto.config.BrokerState;
+import io.mqcontroller.shared.broker.BrokerState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import io.mqcontroller.agent.replication.StoreDamage;
 import io.mqcontroller.agent.replication.StoreReplica;
 import io.mqcontroller.agent.replication.StoreScenario;
 import io.mqcontroller.agent.replication.StoreTruncation;
-import io.mqcontroller.proto.config.BrokerState;
+import io.mqcontroller.shared.broker.BrokerState;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

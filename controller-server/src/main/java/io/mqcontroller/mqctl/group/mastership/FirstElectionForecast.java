@@ -3,9 +3,9 @@ package io.mqcontroller.mqctl.group.mastership;
 import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
-import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.shared.text.Plural;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -5,7 +5,7 @@ import io.mqcontroller.mqctl.config.ConfigChange;
 import io.mqcontroller.mqctl.config.ConfigInForce;
 import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.report.Report;
-import io.mqcontroller.proto.config.Plural;
+import io.mqcontroller.shared.text.Plural;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.ExitCode;

@@ -5,7 +5,6 @@ import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Problems;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Units;
-import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.proto.controller.DroppedMessages;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.HeldFiles;
@@ -13,6 +12,7 @@ import io.mqcontroller.proto.controller.PullCounts;
 import io.mqcontroller.proto.controller.ReplicaDetails;
 import io.mqcontroller.proto.controller.ReplicaHealth;
 import io.mqcontroller.proto.controller.SendCounts;
+import io.mqcontroller.shared.text.Plural;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 

@@ -2,10 +2,10 @@ package io.mqcontroller.mqctl.group.status;
 
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
-import io.mqcontroller.proto.config.ReplicationTlsMode;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.ReplicaDetails;
 import io.mqcontroller.proto.controller.ReplicationTls;
+import io.mqcontroller.shared.broker.ReplicationTlsMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,10 +1,10 @@
 package io.mqcontroller.mqctl.group.status;
 
 import io.mqcontroller.mqctl.report.Cell;
-import io.mqcontroller.proto.config.ClientSettings;
-import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.shared.broker.ClientSettings;
+import io.mqcontroller.shared.text.Plural;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

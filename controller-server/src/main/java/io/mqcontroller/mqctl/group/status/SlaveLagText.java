@@ -3,11 +3,11 @@ package io.mqcontroller.mqctl.group.status;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Table;
-import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.LagSource;
 import io.mqcontroller.proto.controller.ReplicaDetails;
 import io.mqcontroller.proto.controller.SlaveLag;
+import io.mqcontroller.shared.text.Plural;
 
 /** Renders how far slaves are behind their master. */
 public final class SlaveLagText {

@@ -1,6 +1,6 @@
 package io.mqcontroller.it.scenario.lifecycles;
 
-import io.mqcontroller.proto.config.BrokerState;
+import io.mqcontroller.shared.broker.BrokerState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.history.QueueType;
 import io.mqcontroller.it.scenario.lifecycles.Step.Kind;
-import io.mqcontroller.proto.config.BrokerState;
+import io.mqcontroller.shared.broker.BrokerState;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;

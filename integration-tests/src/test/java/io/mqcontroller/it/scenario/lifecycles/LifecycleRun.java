@@ -15,7 +15,7 @@ import io.mqcontroller.it.fixtures.InternalErrors;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Folders;
 import io.mqcontroller.it.process.ProcessLogs;
-import io.mqcontroller.proto.config.BrokerState;
+import io.mqcontroller.shared.broker.BrokerState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

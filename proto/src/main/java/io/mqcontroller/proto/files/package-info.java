@@ -1,5 +1,0 @@
-/** Writes files so that they survive a power cut, and inspects mounts and open files. Imports the JDK alone. */
-@NullMarked
-package io.mqcontroller.proto.files;
-
-import org.jspecify.annotations.NullMarked;

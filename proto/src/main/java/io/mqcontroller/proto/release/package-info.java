@@ -1,0 +1,2 @@
+/** States which formats and peers this release is compatible with. */
+package io.mqcontroller.proto.release;

@@ -1,33 +1,31 @@
 package io.mqcontroller.agent;
 
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-import com.tngtech.archunit.core.domain.JavaClass;
-import java.io.IOException;
-import java.util.Arrays;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaCall;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -43,8 +41,27 @@ class LayersTest {
 
     /** Each may use only those after it. */
     private static final List<String> SUBJECTS = List.of(
-            "boot", "truncated", "clients", "health", "role", "retention", "replication", "queues", "services", "log", "metadata", "companion",
-            "addresses", "kubernetes", "peers", "config", "compat", "runtime", "store", "jobs", "core");
+            "boot",
+            "truncated",
+            "clients",
+            "health",
+            "role",
+            "retention",
+            "replication",
+            "queues",
+            "services",
+            "log",
+            "metadata",
+            "companion",
+            "addresses",
+            "kubernetes",
+            "peers",
+            "config",
+            "compat",
+            "runtime",
+            "store",
+            "jobs",
+            "core");
 
     /** An asynchronous stage without an executor gets a new thread on a machine with two cores. */
     private static final Pattern MAKES_THREAD_OR_SLEEPS = Pattern.compile(String.join(
@@ -62,7 +79,8 @@ class LayersTest {
                 .resideInAnyPackage(PURE)
                 .should()
                 .onlyDependOnClassesThat(
-                        resideInAnyPackage("java..", "org.jspecify..").or(resideInAnyPackage(PURE))
+                        resideInAnyPackage("java..", "org.jspecify..")
+                                .or(resideInAnyPackage(PURE))
                                 .or(
                                         nameMatching(
                                                 "io\\.mqcontroller\\.shared\\.\\w+\\.(Setting.*|ValueType|ReplicationTlsMode|PeerProfile|Addresses|ConfigFile)|\\[L.*Setting.*")))
@@ -126,7 +144,8 @@ class LayersTest {
     void somePackagesKnowNoBroker() {
         noClasses()
                 .that()
-                .resideInAnyPackage(ROOT + "runtime..", ROOT + "kubernetes..", ROOT + "truncated", ROOT + "health.probes")
+                .resideInAnyPackage(
+                        ROOT + "runtime..", ROOT + "kubernetes..", ROOT + "truncated", ROOT + "health.probes")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("org.apache..", "io.netty..", "org.slf4j..")
@@ -226,11 +245,7 @@ class LayersTest {
                 .resideInAPackage(ROOT + "store..")
                 .should()
                 .onlyDependOnClassesThat()
-                .resideInAnyPackage(
-                        "java..",
-                        "org.jspecify..",
-                        "io.mqcontroller.shared..",
-                        ROOT + "store..")
+                .resideInAnyPackage("java..", "org.jspecify..", "io.mqcontroller.shared..", ROOT + "store..")
                 .check(CLASSES);
     }
 
@@ -238,14 +253,16 @@ class LayersTest {
     @Test
     void noClassSeesBothRocketMqAndProtobuf() {
         List<String> found = CLASSES.stream()
-                .filter(type -> uses(type, "org.apache.rocketmq.") && (uses(type, "com.google.") || uses(type, "io.mqcontroller.proto.controller.")))
+                .filter(type -> uses(type, "org.apache.rocketmq.")
+                        && (uses(type, "com.google.") || uses(type, "io.mqcontroller.proto.controller.")))
                 .map(JavaClass::getName)
                 .toList();
         assertEquals(List.of(), found);
     }
 
     private static boolean uses(JavaClass type, String prefix) {
-        return type.getDirectDependenciesFromSelf().stream().anyMatch(used -> used.getTargetClass().getName().startsWith(prefix));
+        return type.getDirectDependenciesFromSelf().stream()
+                .anyMatch(used -> used.getTargetClass().getName().startsWith(prefix));
     }
 
     @Test

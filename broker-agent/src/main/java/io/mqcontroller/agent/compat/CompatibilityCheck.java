@@ -1,12 +1,12 @@
 package io.mqcontroller.agent.compat;
 
-import java.util.regex.Pattern;
 import io.mqcontroller.agent.compat.Compatibility.Gap;
 import io.mqcontroller.agent.compat.CompatibilityTable.Hidden;
 import io.mqcontroller.agent.compat.linkage.ClassFiles;
 import io.mqcontroller.agent.compat.linkage.Linkage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Resolves the {@link CompatibilityTable}, and every reference in the agent's code, against a release of RocketMQ. Most of them

@@ -1,11 +1,11 @@
 package io.mqcontroller.agent.core;
 
-import org.jspecify.annotations.NullMarked;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Gives a request its deadline. RocketMQ's Java client has one timeout for all attempts of a send, and closes its connection when that

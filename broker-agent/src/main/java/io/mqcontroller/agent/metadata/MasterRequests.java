@@ -48,7 +48,8 @@ public record MasterRequests(Peers peers, GroupIdentity group, String address) {
         return send(code, null, response -> decoder.decode(bodyOf(response)));
     }
 
-    public <T> CompletableFuture<T> send(int code, @Nullable CommandCustomHeader header, Decoder<RemotingCommand, T> decoder) {
+    public <T> CompletableFuture<T> send(
+            int code, @Nullable CommandCustomHeader header, Decoder<RemotingCommand, T> decoder) {
         return send(RemotingCommand.createRequestCommand(code, header), TIMEOUT_MS, decoder);
     }
 

@@ -69,7 +69,8 @@ public record ProxyHeader(InetSocketAddress source, Optional<InetSocketAddress> 
      * @return empty if more bytes are needed; nothing is consumed then
      * @throws ProtocolException if the client's header is malformed
      */
-    public static Optional<ProxyHeader> forClient(InetSocketAddress peer, ByteBuffer received) throws ProtocolException {
+    public static Optional<ProxyHeader> forClient(InetSocketAddress peer, ByteBuffer received)
+            throws ProtocolException {
         if (mayBeginWith(received, V2)) {
             return readV2(peer, received);
         }

@@ -13,7 +13,8 @@ import org.rocksdb.RocksDBException;
 
 /** Keeps the messages of deleted queues from RocketMQ's dispatchers. Every start dispatches the end of the commit log again. */
 @NullMarked
-public record DeletedMessageFilter(StoreQueues queues, List<CommitLogDispatcher> dispatchers) implements CommitLogDispatcher {
+public record DeletedMessageFilter(StoreQueues queues, List<CommitLogDispatcher> dispatchers)
+        implements CommitLogDispatcher {
     /** Takes the place of the dispatchers that the store has so far. */
     public static void addTo(DefaultMessageStore store, StoreQueues queues) {
         List<CommitLogDispatcher> dispatchers = List.copyOf(store.getDispatcherList());

@@ -31,7 +31,8 @@ public final class QueueRebuild {
     private final AtomicLong steps = new AtomicLong();
     private volatile boolean closing;
 
-    public QueueRebuild(DefaultMessageStore store, StoreQueues queues, QueueStartDispatcher dispatcher, Runnable onFinished) {
+    public QueueRebuild(
+            DefaultMessageStore store, StoreQueues queues, QueueStartDispatcher dispatcher, Runnable onFinished) {
         this.store = store;
         this.queues = queues;
         this.dispatcher = dispatcher;

@@ -37,7 +37,8 @@ public record RebuildPlan(DefaultMessageStore store, Source master) {
     public record Replay(long from, long end) {}
 
     /** Writes a plan that needs no master: it has no entries, and is complete only up to where the log is dispatched again. */
-    public static void writeFromLog(DefaultMessageStore store, Path file, Map<QueueId, Replay> replays) throws Exception {
+    public static void writeFromLog(DefaultMessageStore store, Path file, Map<QueueId, Replay> replays)
+            throws Exception {
         Map<QueueId, QueueState> states = new HashMap<>();
         replays.forEach((id, replay) -> states.put(
                 id, new QueueState(false, replay.end(), QueueState.NO_POSITION, replay.end(), replay.from() - 1)));

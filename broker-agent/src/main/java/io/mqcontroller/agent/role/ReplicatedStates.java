@@ -1,6 +1,5 @@
 package io.mqcontroller.agent.role;
 
-import org.jspecify.annotations.NullMarked;
 import io.mqcontroller.agent.core.replica.SlaveRole;
 import io.mqcontroller.agent.runtime.ReplicatedState;
 import java.io.IOException;
@@ -11,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Takes all kinds of replicated state through a step. A kind depends only on those before it, so steps that build something up go

@@ -1,10 +1,10 @@
 package io.mqcontroller.agent.runtime;
 
-import org.jspecify.annotations.NullMarked;
 import io.mqcontroller.agent.core.replica.SlaveRole;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Takes one kind of broker state through role changes and truncations. {@code ReplicatedStates} calls all kinds in order.

@@ -1,11 +1,11 @@
 package io.mqcontroller.agent.config;
 
-import io.mqcontroller.shared.broker.BrokerConf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.shared.broker.BrokerConf;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

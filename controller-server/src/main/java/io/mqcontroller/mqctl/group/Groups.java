@@ -78,7 +78,8 @@ public final class Groups {
     }
 
     /** The named group, assessed for a switchover or an election with these options. */
-    public static GroupDetails named(Controllers controllers, String name, AssessmentOptions options) throws CallException {
+    public static GroupDetails named(Controllers controllers, String name, AssessmentOptions options)
+            throws CallException {
         GroupsReply found = ask(controllers, requestFor(name).setOptions(options));
         if (found.getGroupsCount() == 0) {
             throw new CallException(

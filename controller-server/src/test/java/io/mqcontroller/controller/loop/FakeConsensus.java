@@ -1,6 +1,7 @@
 package io.mqcontroller.controller.loop;
 
 import io.mqcontroller.controller.replication.Consensus;
+import io.mqcontroller.proto.release.Release;
 import io.mqcontroller.raft.core.Bytes;
 import io.mqcontroller.raft.core.Entry;
 import io.mqcontroller.raft.core.EntryKind;
@@ -10,7 +11,6 @@ import io.mqcontroller.raft.core.ProposalId;
 import io.mqcontroller.raft.core.Rejection;
 import io.mqcontroller.raft.node.ProposalResult;
 import io.mqcontroller.raft.node.ReadResult;
-import io.mqcontroller.proto.release.Release;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

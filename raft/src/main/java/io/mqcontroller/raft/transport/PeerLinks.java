@@ -2,8 +2,8 @@ package io.mqcontroller.raft.transport;
 
 import static io.mqcontroller.shared.log.Quoted.quoted;
 
-import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.proto.release.Release;
+import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.shared.net.Addresses;
 import java.net.InetSocketAddress;
 import java.util.Collections;

@@ -1,6 +1,5 @@
 package io.mqcontroller.agent.clients.consumers;
 
-import org.jspecify.annotations.NullMarked;
 import io.mqcontroller.agent.clients.decide.RequestKind;
 import io.mqcontroller.agent.compat.FifoBatches;
 import io.mqcontroller.agent.compat.LiteSubscriptions;
@@ -47,6 +46,7 @@ import org.apache.rocketmq.remoting.protocol.body.BatchAckMessageRequestBody;
 import org.apache.rocketmq.remoting.protocol.body.LockBatchRequestBody;
 import org.apache.rocketmq.remoting.protocol.body.LockBatchResponseBody;
 import org.apache.rocketmq.remoting.protocol.header.ExtraInfoUtil;
+import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,5 @@
 package io.mqcontroller.agent.clients.consumers;
 
-import org.jspecify.annotations.NullMarked;
 import io.mqcontroller.agent.compat.StoreInternals;
 import io.mqcontroller.agent.config.AgentStoreConfig;
 import io.mqcontroller.agent.core.replica.SlaveRole;
@@ -21,6 +20,7 @@ import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
+import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**

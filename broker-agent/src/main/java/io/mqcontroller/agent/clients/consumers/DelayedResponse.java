@@ -1,6 +1,5 @@
 package io.mqcontroller.agent.clients.consumers;
 
-import org.jspecify.annotations.NullMarked;
 import io.mqcontroller.agent.clients.fencing.WriteAnswers;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -17,6 +16,7 @@ import java.util.function.Supplier;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Holds back a successful response until the change behind it is confirmed. RocketMQ writes the response to a pop into the channel itself,

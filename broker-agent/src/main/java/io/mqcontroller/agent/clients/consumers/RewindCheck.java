@@ -1,6 +1,5 @@
 package io.mqcontroller.agent.clients.consumers;
 
-import org.jspecify.annotations.NullMarked;
 import io.mqcontroller.agent.clients.consumers.ConsumerRewind.Lookup;
 import io.mqcontroller.agent.clients.consumers.ConsumerRewind.Reader;
 import io.mqcontroller.agent.compat.RequestFields;
@@ -15,6 +14,7 @@ import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.header.PullMessageResponseHeader;
+import org.jspecify.annotations.NullMarked;
 
 /** Applies the {@link ConsumerRewind} to the pulls, offset commits and lookups of a starting point that RocketMQ is about to serve here. */
 @NullMarked

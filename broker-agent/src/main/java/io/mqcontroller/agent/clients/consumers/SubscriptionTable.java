@@ -92,8 +92,7 @@ final class SubscriptionTable extends StandbyTable {
     }
 
     @Override
-    public @Nullable
-    String liveValue(String key) {
+    public @Nullable String liveValue(String key) {
         String[] parts = key.split(SEPARATOR, 2);
         return registered(parts[0], parts[1])
                 .map(its -> its.getSubVersion()

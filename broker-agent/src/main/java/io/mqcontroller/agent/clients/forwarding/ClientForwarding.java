@@ -122,7 +122,8 @@ public final class ClientForwarding {
         lostCalls.onHandOver(calls);
     }
 
-    public CompletableFuture<Optional<RemotingCommand>> forwardOnce(ChannelHandlerContext client, Call write, String target) {
+    public CompletableFuture<Optional<RemotingCommand>> forwardOnce(
+            ChannelHandlerContext client, Call write, String target) {
         quietFromMs = nowMs.getAsLong() + QUIET_MS;
         return relay.forwardOnce(client, write, target);
     }

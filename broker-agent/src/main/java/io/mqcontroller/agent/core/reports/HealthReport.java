@@ -1,8 +1,8 @@
 package io.mqcontroller.agent.core.reports;
 
-import org.jspecify.annotations.NullMarked;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Holds what a broker measures of its sends, its deliveries, its disk, and the addresses that a master needs.

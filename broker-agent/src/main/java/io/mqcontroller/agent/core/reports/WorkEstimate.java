@@ -1,10 +1,10 @@
 package io.mqcontroller.agent.core.reports;
 
-import org.jspecify.annotations.NullMarked;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.jspecify.annotations.NullMarked;
 
 /** Estimates when a step ends, by how fast its remaining work has shrunk in the last minute. That allows for work that arrives meanwhile. */
 @NullMarked

@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.core.reports;
 
-import org.jspecify.annotations.NullMarked;
 import java.util.OptionalLong;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Tells how far a step has come.

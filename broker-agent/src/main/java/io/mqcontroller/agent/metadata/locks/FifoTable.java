@@ -81,8 +81,7 @@ public final class FifoTable extends StandbyTable {
     }
 
     @Override
-    public @Nullable
-    String liveValue(String key) {
+    public @Nullable String liveValue(String key) {
         GroupQueue queue = GroupQueue.parse(key);
         return batches.encode(queue.topicAtGroup(), queue.id())
                 .map(batch -> offsetOf(queue) + SEPARATOR + batch)

@@ -37,8 +37,7 @@ public final class LiteSubscriptionTable extends StandbyTable {
     }
 
     @Override
-    public @Nullable
-    String liveValue(String client) {
+    public @Nullable String liveValue(String client) {
         String waiting = pending.get(client);
         if (waiting != null) {
             return waiting;

@@ -32,8 +32,7 @@ public final class LockAgeTable extends StandbyTable {
     }
 
     @Override
-    public @Nullable
-    String liveValue(String key) {
+    public @Nullable String liveValue(String key) {
         String[] parts = key.split(SEPARATOR, 4);
         String holder = holders.liveValue(key);
         return LockInternals.ageMs(locks, parts[3], QueueLockTable.queueOf(parts))

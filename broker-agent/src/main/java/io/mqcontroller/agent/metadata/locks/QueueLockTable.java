@@ -38,8 +38,7 @@ public final class QueueLockTable extends StandbyTable {
     }
 
     @Override
-    public @Nullable
-    String liveValue(String key) {
+    public @Nullable String liveValue(String key) {
         String[] parts = key.split(SEPARATOR, 4);
         return LockInternals.holderOf(locks, parts[3], queueOf(parts)).orElse(null);
     }

@@ -28,7 +28,8 @@ public final class ChangesServer implements NettyRequestProcessor {
     private volatile int promotedEpoch;
 
     /** @param job has not been started */
-    public ChangesServer(BrokerController broker, OffsetTable table, SharedLedger slaves, BooleanSupplier leads, Job job) {
+    public ChangesServer(
+            BrokerController broker, OffsetTable table, SharedLedger slaves, BooleanSupplier leads, Job job) {
         this.broker = broker;
         this.leads = leads;
         this.job = job;

@@ -140,7 +140,8 @@ public final class QueueMaintenance {
     }
 
     /** Stores a master's records, unless a truncation or a promotion has come first. */
-    public synchronized void adopt(List<Deletion> records, long completeFrom, BooleanSupplier cancelled) throws IOException {
+    public synchronized void adopt(List<Deletion> records, long completeFrom, BooleanSupplier cancelled)
+            throws IOException {
         if (!closed && !cancelled.getAsBoolean()) {
             queues.deletions().putAll(records);
             queues.deletions().setCompleteFrom(completeFrom);

@@ -29,7 +29,8 @@ public final class DelayLevels extends ScheduleMessageService {
     private long highestOffsetMs;
     private long steadySinceMs;
 
-    public DelayLevels(BrokerController broker, ProgressSync sync, LongSupplier wallClock, LongSupplier monotonicClock) {
+    public DelayLevels(
+            BrokerController broker, ProgressSync sync, LongSupplier wallClock, LongSupplier monotonicClock) {
         super(broker);
         this.sync = sync;
         this.wallClock = wallClock;

@@ -55,8 +55,7 @@ public final class ProgressSync {
     }
 
     /** Passes on an encoded table. RocketMQ holds a table's monitor only to persist it, and keeps the old file if it gets null. */
-    public @Nullable
-    String beforePersist(ConfigManager table, String encoded) {
+    public @Nullable String beforePersist(ConfigManager table, String encoded) {
         return !Thread.holdsLock(table) || awaitLog() ? encoded : null;
     }
 

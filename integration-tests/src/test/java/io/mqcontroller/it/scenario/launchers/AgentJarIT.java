@@ -32,11 +32,13 @@ class AgentJarIT {
         assertTrue(packages.contains("io.mqcontroller.agent.boot"), packages.toString());
         assertTrue(packages.contains("io.mqcontroller.agent.shaded.protobuf"), packages.toString());
         assertTrue(packages.contains("io.mqcontroller.agent.shaded.commonsio.input"), packages.toString());
-        packages.removeIf(name -> name.startsWith("io.mqcontroller.agent") || name.startsWith("io.mqcontroller.shared"));
+        packages.removeIf(
+                name -> name.startsWith("io.mqcontroller.agent") || name.startsWith("io.mqcontroller.shared"));
         assertEquals(
                 new TreeSet<>(List.of(
                         "io.mqcontroller.proto.controller",
-                        "io.mqcontroller.proto.frame", "io.mqcontroller.proto.release")),
+                        "io.mqcontroller.proto.frame",
+                        "io.mqcontroller.proto.release")),
                 packages);
     }
 }

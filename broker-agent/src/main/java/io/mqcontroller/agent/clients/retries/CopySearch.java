@@ -65,10 +65,10 @@ final class CopySearch {
     }
 
     /**
-     * @param bornHost the address of the client's connection, as a record holds it
+     * @param bornHosts the addresses that the client's connection has had on its ways here, as a record holds them
      * @param before was read before the lost attempt began
      */
-    Result find(MessageExt send, ByteBuffer bornHost, LogTip before) {
+    Result find(MessageExt send, List<ByteBuffer> bornHosts, LogTip before) {
         List<Message> parts = send instanceof MessageExtBatch batch && !batch.isInnerBatch()
                 ? partsOfBatch(send.getBody())
                 : List.of(send);
@@ -84,7 +84,7 @@ final class CopySearch {
             offset = searchFile(offset, limit, send.getBornTimestamp(), record -> {
                 if (ids.contains(record.properties().getOrDefault("UNIQ_KEY", ""))) {
                     hasItsId.set(true);
-                    if (record.bornHost().equals(bornHost) && isCopy(record, send, parts.get(found.size()))) {
+                    if (bornHosts.contains(record.bornHost()) && isCopy(record, send, parts.get(found.size()))) {
                         found.add(record);
                     }
                 }

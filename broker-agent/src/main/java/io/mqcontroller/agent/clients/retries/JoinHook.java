@@ -2,6 +2,7 @@ package io.mqcontroller.agent.clients.retries;
 
 import io.mqcontroller.agent.log.LogRecord;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -51,9 +52,9 @@ public final class JoinHook implements PutMessageHook {
         if (attempts == null || before == null) {
             return null;
         }
-        ByteBuffer bornHost =
-                attempts.namedClient().map(MessageExt::socketAddress2ByteBuffer).orElseGet(message::getBornHostBytes);
-        CopySearch.Result found = search.find(message, bornHost, before);
+        List<ByteBuffer> bornHosts = new ArrayList<>(List.of(message.getBornHostBytes()));
+        attempts.namedClient().map(MessageExt::socketAddress2ByteBuffer).ifPresent(bornHosts::add);
+        CopySearch.Result found = search.find(message, bornHosts, before);
         if (found.whole()) {
             attempts.onJoined(found.records().getLast().end());
             return resultOf(message, found.records());

@@ -192,15 +192,30 @@ class JoinHookTest extends RoutingFixture {
         acknowledged(stored);
         long end = store.getMaxPhyOffset();
 
+        connectThroughCompanion(namedPort);
+
+        assertEquals(joins ? ResponseCode.SUCCESS : ResponseCode.SYSTEM_ERROR, codeFor(repeated(stored)));
+        assertEquals(end, store.getMaxPhyOffset());
+    }
+
+    @Test
+    void behindACompanionARepeatedSendAlsoJoinsTheCopyFromItsOwnConnection() throws Exception {
+        connectThroughCompanion("2");
+        RemotingCommand stored = send();
+        acknowledged(stored);
+        long end = store.getMaxPhyOffset();
+
+        assertEquals(ResponseCode.SUCCESS, codeFor(repeated(stored)));
+        assertEquals(end, store.getMaxPhyOffset());
+    }
+
+    private void connectThroughCompanion(String namedPort) {
         clientPort = 3;
         client = newClient();
         String peer = HAProxyConstants.PROXY_PROTOCOL_TLV_PREFIX + Integer.toHexString(ProxyHeader.PEER_TLV);
         client.channel().attr(AttributeKey.<String>valueOf(peer)).set("unknown");
         client.channel().attr(AttributeKeys.PROXY_PROTOCOL_ADDR).set("127.0.0.1");
         client.channel().attr(AttributeKeys.PROXY_PROTOCOL_PORT).set(namedPort);
-
-        assertEquals(joins ? ResponseCode.SUCCESS : ResponseCode.SYSTEM_ERROR, codeFor(repeated(stored)));
-        assertEquals(end, store.getMaxPhyOffset());
     }
 
     @Test

@@ -201,7 +201,8 @@ public record Users(Map<String, User> byName, Set<String> revoked) {
 
     private static Optional<List<String>> linesIfReadable(Path file) {
         try {
-            return Optional.of(linesOf(file));
+            return Optional.of(
+                    FileText.salvage(ConfigFile.bytesOf(file)).lines().toList());
         } catch (IOException unreadable) {
             return Optional.empty();
         }

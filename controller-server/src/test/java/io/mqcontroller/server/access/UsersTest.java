@@ -87,6 +87,19 @@ class UsersTest {
         assertRemaining(Set.of("bob", "inner"), Set.of("admin", "alice", "eve"));
     }
 
+    /** A crash leaves a tail of zeros. */
+    @Test
+    void removalsAndRevocationsCountBesideNulBytes() throws IOException {
+        Files.writeString(file, "alice operator a\nbob reader b\n#!revoked alice\n\0\0\0");
+        assertRemaining(Set.of("admin", "bob"), Set.of("alice", "eve"));
+    }
+
+    @Test
+    void aFileInUtf16WithoutItsMarkRemovesNobody() throws IOException {
+        Files.writeString(file, Files.readString(file), StandardCharsets.UTF_16LE);
+        assertRemaining(Set.of("admin", "alice", "bob", "inner"), Set.of("eve"));
+    }
+
     private void assertRemaining(Set<String> names, Set<String> revoked) {
         assertThrows(IOException.class, () -> Users.read(settings));
         Users remaining = users.remainingWith(settings);

@@ -33,12 +33,17 @@ public record FileText(String mark, String text, Charset charset) {
 
     /** @throws IllegalArgumentException if the bytes are not text; the message names the line and the remedy */
     public static FileText of(byte[] bytes) {
-        return decode(bytes, StandardCharsets.UTF_8);
+        return decode(bytes, StandardCharsets.UTF_8).rejectNul();
+    }
+
+    /** Returns what can be read of a file that {@link #of} may reject: its text without the NUL bytes. */
+    public static String salvage(byte[] bytes) {
+        return decode(bytes, StandardCharsets.UTF_8).text().replace("\0", "");
     }
 
     /** Takes ISO-8859-1 in place of UTF-8, as RocketMQ does. No byte is invalid then, so {@link #withText} keeps all unchanged lines. */
     public static FileText ofLatin1(byte[] bytes) {
-        return decode(bytes, StandardCharsets.ISO_8859_1);
+        return decode(bytes, StandardCharsets.ISO_8859_1).rejectNul();
     }
 
     /** Whether all bytes of this part of a text were valid. */
@@ -60,7 +65,6 @@ public record FileText(String mark, String text, Charset charset) {
                     ? eightBit
                     : Charset.forName(mark.getCharsetName());
             String text = new String(in.readAllBytes(), charset);
-            rejectNul(text);
             return new FileText(mark == null ? "" : new String(mark.getBytes(), charset), text, charset);
         } catch (IOException e) {
             throw new UncheckedIOException("reading from memory", e);
@@ -68,12 +72,13 @@ public record FileText(String mark, String text, Charset charset) {
     }
 
     /** Every key would be unknown and every default would apply, so a broker would start on a new, empty store. */
-    private static void rejectNul(String text) {
+    private FileText rejectNul() {
         int nul = text.indexOf('\0');
         if (nul >= 0) {
             throw new IllegalArgumentException(
                     "line " + text.substring(0, nul + 1).lines().count()
                             + " has a NUL byte, so the file is in UTF-16 without a byte-order mark, or is not text; save it as UTF-8");
         }
+        return this;
     }
 }

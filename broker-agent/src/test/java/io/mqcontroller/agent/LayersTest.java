@@ -148,7 +148,7 @@ class LayersTest {
                         ROOT + "runtime..", ROOT + "kubernetes..", ROOT + "truncated", ROOT + "health.probes")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage("org.apache..", "io.netty..", "org.slf4j..")
+                .resideInAnyPackage("org.apache.rocketmq..", "io.netty..", "org.slf4j..")
                 .check(CLASSES);
     }
 

@@ -1,2 +1,2 @@
-/** Words counts and finds similar names, for the messages of all programs. */
+/** Words counts for the messages of all programs. */
 package io.mqcontroller.shared.text;

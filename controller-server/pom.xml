@@ -107,8 +107,8 @@
             <configuration>
               <outputDirectory>${lib.folder}</outputDirectory>
               <includeScope>runtime</includeScope>
-              <!-- Annotations, which nothing loads. -->
-              <excludeArtifactIds>jspecify</excludeArtifactIds>
+              <!-- Annotations, which nothing loads, and a jar that is copied without its signature. -->
+              <excludeArtifactIds>jspecify,bcprov-jdk18on</excludeArtifactIds>
             </configuration>
           </execution>
           <execution>
@@ -184,6 +184,20 @@
                   <arg value="write-pages"/>
                   <arg value="${project.build.directory}/pages"/>
                 </java>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Every start with TLS reads PEM files. The JVM would need 0.2 s to verify the signature, which only a JCE provider needs,
+                 and keeps no signed class in a class-data archive. -->
+            <id>bouncy-castle-without-signature</id>
+            <phase>package</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <zip destfile="${lib.folder}/bcprov-jdk18on-${bouncycastle.version}.jar" modificationtime="${project.build.outputTimestamp}">
+                  <zipfileset src="${org.bouncycastle:bcprov-jdk18on:jar}" includes="org/**,META-INF/LICENSE*"/>
+                </zip>
               </target>
             </configuration>
           </execution>

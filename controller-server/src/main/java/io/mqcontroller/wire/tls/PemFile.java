@@ -26,7 +26,7 @@ final class PemFile {
         if (!Files.isReadable(file)) {
             throw new IOException(file + (Files.exists(file) ? " cannot be read by this user" : " does not exist"));
         }
-        String text = withBoundariesOnOwnLines(FileText.read(file));
+        String text = tidy(FileText.read(file));
         List<PemObject> blocks = new ArrayList<>();
         try (PemReader reader = new PemReader(new StringReader(text))) {
             for (PemObject block = reader.readPemObject(); block != null; block = reader.readPemObject()) {
@@ -41,9 +41,14 @@ final class PemFile {
         return blocks;
     }
 
-    /** The reader would silently skip a block that is indented, or that {@code cat} has joined to the line before. */
-    private static String withBoundariesOnOwnLines(String text) {
-        return text.replaceAll("-----(BEGIN|END) [A-Z0-9 ]+-----", "\n$0\n")
+    /**
+     * The reader would silently skip a block that is indented, or that {@code cat} has joined to the line before. It would reject a block
+     * that is commented out, and the beginning of one after the last whole block.
+     */
+    private static String tidy(String text) {
+        return text.replaceAll("(?m)^\\h*#.*", "")
+                .replaceAll("-----(BEGIN|END) [A-Z0-9 ]+-----", "\n$0\n")
+                .replaceFirst("(?s)\\A(.*\n-----END [^\n]*).*", "$1")
                 .lines()
                 .map(String::strip)
                 .collect(Collectors.joining("\n"));

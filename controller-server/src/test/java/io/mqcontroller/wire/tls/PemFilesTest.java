@@ -3,8 +3,6 @@ package io.mqcontroller.wire.tls;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,20 +31,6 @@ class PemFilesTest {
                 both + both.substring(0, 100))) {
             Path file = Files.writeString(directory.resolve("both.pem"), text);
             assertEquals(expected, CertifiedKey.read(file, file, Optional.empty()), text);
-        }
-    }
-
-    /** Its jars are signed, so the JVM would verify them at every start, and cannot keep them in a class-data archive. */
-    @Test
-    void theUsualFilesAreReadWithoutLoadingBouncyCastle() throws Exception {
-        URL[] ownClasses = {
-            CertifiedKey.class.getProtectionDomain().getCodeSource().getLocation()
-        };
-        try (URLClassLoader loader = new URLClassLoader(ownClasses, ClassLoader.getPlatformClassLoader())) {
-            Object key = loader.loadClass(CertifiedKey.class.getName())
-                    .getMethod("read", Path.class, Path.class, Optional.class)
-                    .invoke(null, CERTIFICATE, KEY, Optional.empty());
-            assertEquals("key of CN=issuer of c", key.toString());
         }
     }
 }

@@ -99,7 +99,9 @@ final class GroupRisks {
                 .flatMap(verdict -> verdict.getSettingsList().stream())
                 .distinct()
                 .toList();
-        if (verdicts.stream().allMatch(DurabilityReports::survives)) {
+        if (verdicts.isEmpty()) {
+            add(group, Finding.warn("durability", "unknown", "repeat the check"));
+        } else if (verdicts.stream().allMatch(DurabilityReports::survives)) {
             add(group, new Finding("durability", found, ""));
         } else if (verdicts.stream()
                 .allMatch(verdict -> DurabilityReports.survives(verdict)

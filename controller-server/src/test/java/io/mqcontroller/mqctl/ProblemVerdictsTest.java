@@ -44,6 +44,9 @@ class ProblemVerdictsTest {
     private static GroupDetails.Builder groupWith(String problem, boolean acceptsWrites) {
         GroupDetails.Builder group = GroupFixtures.healthy(3);
         group.getProblemBuilder().setCode(problem);
+        if (Reason.of(problem).map(Reason::isOfReplicas).orElse(true)) {
+            group.setReplicaProblem(group.getProblem());
+        }
         group.getAssessmentBuilder().addProblems(problem).setAcceptsWrites(acceptsWrites);
         return group;
     }

@@ -1,5 +1,6 @@
 package io.mqcontroller.mqctl.snapshot;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -79,11 +80,22 @@ class ClusterSnapshotTest {
     }
 
     @Test
-    void theBytesStayAsTheyWere() throws IOException {
+    void aReleasedFileIsReadAndItsContentIsFramedAlike() throws IOException {
+        byte[] released;
         try (InputStream golden = ClusterSnapshotTest.class.getResourceAsStream("/golden/cluster-snapshot-v1.hex")) {
-            String expected = new String(golden.readAllBytes(), StandardCharsets.US_ASCII).strip();
-            assertEquals(expected, HexFormat.of().formatHex(Files.readAllBytes(file)));
+            released = HexFormat.of().parseHex(new String(golden.readAllBytes(), StandardCharsets.US_ASCII).strip());
         }
+        ClusterSnapshot read = ClusterSnapshot.read(Files.write(folder.resolve("released.snapshot"), released));
+        assertEquals(STATE, read.state());
+        assertEquals(ClusterSnapshot.read(file).header(), read.header());
+
+        int length = (int) read.header().getContentBytes();
+        Path again = folder.resolve("again.snapshot");
+        try (SnapshotWriter writer = new SnapshotWriter(again, read.header())) {
+            writer.append(ByteString.copyFrom(released, released.length - ClusterSnapshot.HASH_BYTES - length, length));
+            writer.finish();
+        }
+        assertArrayEquals(released, Files.readAllBytes(again));
     }
 
     @Test

@@ -315,6 +315,11 @@ public final class ControllerCore {
         return recentStates.checkpoint();
     }
 
+    /** See {@link DecisionLog#formatInUse}. Any thread. */
+    int formatInUse() {
+        return log.formatInUse();
+    }
+
     /** The replicated state, for tests and snapshots. */
     public ReplicatedState state() {
         return log.committed();

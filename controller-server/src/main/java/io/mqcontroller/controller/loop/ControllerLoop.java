@@ -71,7 +71,7 @@ public final class ControllerLoop implements AutoCloseable, LoopService.EventQue
         mailbox = new Mailbox(ControllerSettings.MAILBOX_CAPACITY);
         consensus = new RaftConsensus(self, mailbox);
         core = new ControllerCore(settings, consensus, policy, notifier, observer, history, System::currentTimeMillis);
-        stateMachine = new LoopStateMachine(mailbox);
+        stateMachine = new LoopStateMachine(mailbox, core::formatInUse);
         service = new LoopService(this);
         thread = new Thread(this::run, "controller-loop");
     }

@@ -9,13 +9,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntSupplier;
 
 /** Raft's state machine: turns Raft's calls into events for the controller loop, in the same order. */
 final class LoopStateMachine implements StateMachine {
     private final Mailbox mailbox;
+    private final IntSupplier formatInUse;
 
-    LoopStateMachine(Mailbox mailbox) {
+    LoopStateMachine(Mailbox mailbox, IntSupplier formatInUse) {
         this.mailbox = mailbox;
+        this.formatInUse = formatInUse;
+    }
+
+    @Override
+    public int formatInUse() {
+        return formatInUse.getAsInt();
     }
 
     @Override

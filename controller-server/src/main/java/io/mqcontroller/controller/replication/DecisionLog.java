@@ -59,8 +59,8 @@ public final class DecisionLog {
     /** Whether a proposal ended with an unknown result: leadership is ending, and the records may still be committed. */
     private boolean ending;
 
-    /** The newest format that this member has written, or has found in the state when it began to lead. */
-    private int formatInUse = Release.OLDEST_PEER_FORMAT;
+    /** The newest format that this member has written or replayed, or has found in the state when it began to lead. */
+    private volatile int formatInUse = Release.OLDEST_PEER_FORMAT;
 
     private long nextNumber = 1;
     private final Deque<Batch> waiting = new ArrayDeque<>();
@@ -182,6 +182,15 @@ public final class DecisionLog {
         return format <= formatInUse || format <= consensus.commonFormat();
     }
 
+    /** The newest format that a member needs to follow this leader's log. Any thread. */
+    public int formatInUse() {
+        return formatInUse;
+    }
+
+    private void noteFormats(List<MetadataRecord> records) {
+        formatInUse = records.stream().mapToInt(StorageFormat::of).reduce(formatInUse, Math::max);
+    }
+
     /** Adds decided records, which {@link #speculative} includes from now on. */
     public void append(List<MetadataRecord> records) {
         Batch open = waiting.peekLast();
@@ -190,9 +199,7 @@ public final class DecisionLog {
             waiting.add(open);
         }
         open.records.addAll(records);
-        for (MetadataRecord record : records) {
-            formatInUse = Math.max(formatInUse, StorageFormat.of(record));
-        }
+        noteFormats(records);
         speculative = speculative.replayAll(records);
         index.changed(records);
     }
@@ -255,6 +262,7 @@ public final class DecisionLog {
             }
             ClusterMetadata before = committed.metadata();
             committed = committed.replay(batch);
+            noteFormats(batch.records());
             index.changed(batch.records());
             boolean own = leading && batch.decidedTerm() == term;
             if (own) {

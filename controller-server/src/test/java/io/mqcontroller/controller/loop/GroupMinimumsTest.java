@@ -110,11 +110,13 @@ class GroupMinimumsTest {
         Agent master = agents.group("g", 3).get(0);
         assertEquals(2, toldTo(master));
         assertEquals(1, h.group("g").minimum());
+        assertEquals(8, h.core.formatInUse());
 
         h.raft.commonFormat = 9;
         master.beat();
 
         assertEquals(2, h.group("g").minimum());
+        assertEquals(9, h.core.formatInUse());
     }
 
     @Test

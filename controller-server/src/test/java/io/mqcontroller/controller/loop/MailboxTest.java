@@ -24,7 +24,7 @@ class MailboxTest {
 
     @Test
     void committedCommandsAreAlwaysTakenAndSayWhenThereAreTooMany() {
-        StateMachine machine = new LoopStateMachine(mailbox);
+        StateMachine machine = new LoopStateMachine(mailbox, () -> 8);
         long taken = 0;
         int command = 1 << 20;
         while (!machine.isBehind()) {

@@ -207,16 +207,24 @@ public final class RaftNode implements AutoCloseable {
             return notDone(MembershipRejection.ALREADY_MEMBER, now.leader());
         }
         CompletableFuture<MembershipResult> result = new CompletableFuture<>();
-        transport.incarnationOf(id, address).whenComplete((incarnation, failed) -> {
+        transport.identityOf(id, address).whenComplete((identity, failed) -> {
+            // A format that all members read can come into use at any moment.
+            int needed = Math.max(machine.formatInUse(), commonFormat());
             if (failed != null) {
                 result.complete(new MembershipResult.NotAdmitted(
                         id + " at " + address + " could not be asked: " + failed.getMessage()));
-            } else if (incarnation == RecoveredState.BOOTSTRAPPED) {
+            } else if (identity.format() < needed) {
+                result.complete(
+                        new MembershipResult.NotAdmitted(id + " reads storage formats up to " + identity.format()
+                                + ", but this cluster uses format " + needed + ": upgrade " + id
+                                + " to the release of the other members, and add it again"));
+            } else if (identity.incarnation() == RecoveredState.BOOTSTRAPPED) {
                 result.complete(new MembershipResult.NotAdmitted("the store of " + id
                         + " was not created to join a cluster: stop the member, empty its store, and restart it"
                         + " as a joining member"));
             } else {
-                changeMembership(new MembershipChange.AddLearner(new ConfiguredMember(id, address, incarnation)))
+                changeMembership(new MembershipChange.AddLearner(
+                                new ConfiguredMember(id, address, identity.incarnation())))
                         .thenAccept(result::complete);
             }
         });

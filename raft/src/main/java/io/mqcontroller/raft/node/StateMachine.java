@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The replicated state machine, which the application provides. All methods are called on the Raft thread, in the order
+ * The replicated state machine, which the application provides. Its methods are called on the Raft thread, in the order
  * in which things happened, and must return at once: an implementation that owns a thread of its own passes them on to
  * it in the same order.
  */
@@ -46,6 +46,11 @@ public interface StateMachine {
      */
     default boolean isBehind() {
         return false;
+    }
+
+    /** The newest storage format of the commands and snapshots so far, which a new member must read. Called on any thread. */
+    default int formatInUse() {
+        return 0;
     }
 
     /** Writes a captured state; called on the snapshot thread. */

@@ -142,8 +142,8 @@ public final class NettyTransport implements Transport {
     }
 
     @Override
-    public CompletableFuture<Long> incarnationOf(NodeId wanted, String address) {
-        CompletableFuture<Long> answer = new CompletableFuture<>();
+    public CompletableFuture<Identity> identityOf(NodeId wanted, String address) {
+        CompletableFuture<Identity> answer = new CompletableFuture<>();
         Optional<InetSocketAddress> at = PeerAddress.parse(address);
         if (at.isEmpty()) {
             answer.completeExceptionally(new IOException("\"" + address + "\" is not host:port"));

@@ -138,6 +138,11 @@ final class PeerLink {
         return format;
     }
 
+    /** The format that the peer is proven to read now. One that is not connected may have been rolled back. */
+    int provenFormat() {
+        return state == State.READY ? format : Release.OLDEST_PEER_FORMAT;
+    }
+
     /** Dials the peer, unless it is connected or a pause is under way. From any thread. */
     void greet() {
         onLoop(() -> {

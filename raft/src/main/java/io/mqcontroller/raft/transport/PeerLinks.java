@@ -169,7 +169,7 @@ final class PeerLinks implements AutoCloseable {
     }
 
     int commonFormat() {
-        return named.values().stream().mapToInt(PeerLink::format).reduce(Release.NEWEST_FORMAT, Math::min);
+        return named.values().stream().mapToInt(PeerLink::provenFormat).reduce(Release.NEWEST_FORMAT, Math::min);
     }
 
     /** Dials the peers that are not connected. */

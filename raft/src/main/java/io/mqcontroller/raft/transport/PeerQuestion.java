@@ -8,6 +8,7 @@ import io.mqcontroller.proto.frame.SecretProof;
 import io.mqcontroller.proto.raft.HelloReply;
 import io.mqcontroller.proto.raft.PeerFrame;
 import io.mqcontroller.raft.core.NodeId;
+import io.mqcontroller.raft.transport.Transport.Identity;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -22,32 +23,31 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Asks a node that is to become a member, over a connection of its own, for its identity and the incarnation of its
- * store.
+ * Asks a node that is to become a member, over a connection of its own, for its identity.
  */
 final class PeerQuestion extends SimpleChannelInboundHandler<ByteBuf> {
     private final PeerSettings settings;
     private final NodeId wanted;
     private final PeerSecurity security;
-    private final CompletableFuture<Long> incarnation;
+    private final CompletableFuture<Identity> identity;
     private final ByteString nonce = SecretProof.random();
 
     private PeerQuestion(
-            PeerSettings settings, NodeId wanted, PeerSecurity security, CompletableFuture<Long> incarnation) {
+            PeerSettings settings, NodeId wanted, PeerSecurity security, CompletableFuture<Identity> identity) {
         this.security = security;
         this.settings = settings;
         this.wanted = wanted;
-        this.incarnation = incarnation;
+        this.identity = identity;
     }
 
-    /** @param incarnation told the answer, or an {@link IOException} that says why there is none */
+    /** @param identity told the answer, or an {@link IOException} that says why there is none */
     static void ask(
             PeerSettings settings,
             NodeId wanted,
             InetSocketAddress resolved,
             EventLoops loops,
             PeerSecurity security,
-            CompletableFuture<Long> incarnation) {
+            CompletableFuture<Identity> identity) {
         EventLoop loop = loops.group().next();
         var connecting = new Bootstrap()
                 .group(loop)
@@ -59,22 +59,22 @@ final class PeerQuestion extends SimpleChannelInboundHandler<ByteBuf> {
                         security.onDialled(created, wanted, resolved);
                         created.pipeline()
                                 .addLast(new FrameDecoder(FrameFormat.PEER_PREFACE))
-                                .addLast(new PeerQuestion(settings, wanted, security, incarnation));
+                                .addLast(new PeerQuestion(settings, wanted, security, identity));
                     }
                 })
                 .localAddress(PeerAddress.sourceFor(resolved, security))
                 .connect(resolved);
         connecting.addListener(done -> {
             if (!done.isSuccess()) {
-                incarnation.completeExceptionally(failure(done.cause()));
+                identity.completeExceptionally(failure(done.cause()));
             }
         });
         loop.schedule(
-                () -> incarnation.completeExceptionally(
+                () -> identity.completeExceptionally(
                         new IOException("no answer within " + settings.silenceTimeoutMs() + " ms")),
                 settings.silenceTimeoutMs(),
                 TimeUnit.MILLISECONDS);
-        incarnation.whenComplete((answer, failed) -> connecting.channel().close());
+        identity.whenComplete((answer, failed) -> connecting.channel().close());
     }
 
     @Override
@@ -96,19 +96,19 @@ final class PeerQuestion extends SimpleChannelInboundHandler<ByteBuf> {
                     frame.getChallenge().getChallenge());
             ctx.writeAndFlush(FrameWriter.frame(ctx.alloc(), proof.answer(security.secret())));
         } else if (!frame.hasHelloReply() || !reply.getRefusal().isEmpty()) {
-            incarnation.completeExceptionally(new IOException("refused: " + RefusalLog.said(reply.getRefusal())));
+            identity.completeExceptionally(new IOException("refused: " + RefusalLog.said(reply.getRefusal())));
         } else {
-            PeerRelease.of(reply)
-                    .rejection(wanted.value())
+            PeerRelease release = PeerRelease.of(reply);
+            release.rejection(wanted.value())
                     .ifPresentOrElse(
-                            tooOld -> incarnation.completeExceptionally(new IOException(tooOld)),
-                            () -> incarnation.complete(reply.getIncarnation()));
+                            tooOld -> identity.completeExceptionally(new IOException(tooOld)),
+                            () -> identity.complete(new Identity(reply.getIncarnation(), release.format())));
         }
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        incarnation.completeExceptionally(failure(cause));
+        identity.completeExceptionally(failure(cause));
     }
 
     private static IOException failure(Throwable cause) {
@@ -117,6 +117,6 @@ final class PeerQuestion extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
-        incarnation.completeExceptionally(new IOException("the connection was closed"));
+        identity.completeExceptionally(new IOException("the connection was closed"));
     }
 }

@@ -47,18 +47,25 @@ public interface Transport extends AutoCloseable {
     /** The newest storage format that each other member reads, of those that have answered. Any thread. */
     SortedMap<NodeId, Integer> formats();
 
-    /** The newest storage format that all members read. A member that has not answered counts as the oldest peer. Any thread. */
+    /** The newest storage format that all members read. A member that is not connected counts as the oldest peer. Any thread. */
     int commonFormat();
 
     /**
-     * Asks the node at an address for its identity, to make it a member. The answer is the incarnation of its store
-     * ({@link io.mqcontroller.raft.core.RecoveredState#incarnation}); an {@link java.io.IOException} says why there is
-     * none, or that it is another node than the wanted one. Any thread.
+     * Asks the node at an address for its identity, to make it a member. An {@link java.io.IOException} says why there is
+     * no answer, or that it is another node than the wanted one. Any thread.
      */
-    CompletableFuture<Long> incarnationOf(NodeId wanted, String address);
+    CompletableFuture<Identity> identityOf(NodeId wanted, String address);
 
     @Override
     void close();
+
+    /**
+     * What a node says about itself.
+     *
+     * @param incarnation of its store, see {@link io.mqcontroller.raft.core.RecoveredState#incarnation}
+     * @param format the newest storage format that it reads
+     */
+    record Identity(long incarnation, int format) {}
 
     /** Receives what peers send. Called on the transport's threads; must not block. */
     interface Receiver {

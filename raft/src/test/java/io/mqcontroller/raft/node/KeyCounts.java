@@ -20,6 +20,16 @@ final class KeyCounts implements StateMachine {
     private int restored;
     private Optional<Long> leadingTerm = Optional.empty();
     private volatile boolean behind;
+    private volatile int format;
+
+    void useFormat(int newest) {
+        format = newest;
+    }
+
+    @Override
+    public int formatInUse() {
+        return format;
+    }
 
     synchronized int total() {
         return counts.values().stream().mapToInt(Integer::intValue).sum();

@@ -268,6 +268,23 @@ class MembershipTest {
         }
     }
 
+    @Test
+    void aNodeThatCannotReadTheLogIsNotAdded() throws Exception {
+        try (TestCluster cluster = new TestCluster(directory, 1, 1_000_000, 1_000_000)) {
+            cluster.member(cluster.idOf(cluster.awaitLeader())).machine.useFormat(10);
+            cluster.startJoining(N4);
+
+            MembershipResult result = change(cluster, node -> node.addLearner(N4, cluster.addressOf(N4)));
+
+            String reason =
+                    assertInstanceOf(MembershipResult.NotAdmitted.class, result).reason();
+            assertTrue(
+                    reason.startsWith("n4 reads storage formats up to 9, but this cluster uses format 10: upgrade n4"),
+                    reason);
+            assertFalse(cluster.awaitLeader().status().configuration().isMember(N4));
+        }
+    }
+
     private static MembershipRejection rejection(MembershipResult result) {
         return assertInstanceOf(MembershipResult.NotDone.class, result).reason();
     }

@@ -66,8 +66,8 @@ final class ObservedTransport implements Transport {
     }
 
     @Override
-    public CompletableFuture<Long> incarnationOf(NodeId wanted, String address) {
-        return transport.incarnationOf(wanted, address);
+    public CompletableFuture<Identity> identityOf(NodeId wanted, String address) {
+        return transport.identityOf(wanted, address);
     }
 
     @Override

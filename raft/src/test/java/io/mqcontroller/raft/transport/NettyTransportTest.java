@@ -360,22 +360,39 @@ class NettyTransportTest {
     }
 
     @Test
+    void aMemberThatIsDownCountsAsTheOldestPeerBecauseItMayReturnRolledBack() throws Exception {
+        End n1 = new End("c", N1, N0, freePort());
+        PeerListener listener = n1.listen(0);
+        End n0 = new End("c", N0, N1, listener.port());
+        sendUntilReceived(n0, n1);
+        assertEquals(9, n0.transport.commonFormat());
+
+        listener.close();
+        n1.transport.close();
+
+        await().atMost(PATIENCE).until(() -> n0.transport.commonFormat() == 8);
+        assertEquals(Map.of(N1, 9), n0.transport.formats(), "reports keep what it has stated");
+    }
+
+    @Test
     void whoIsToBecomeAMemberIsAskedForItsStore() throws Exception {
         NodeId n5 = new NodeId("n5");
         End joining = new End("c", n5, N0, freePort(), new Stores(42));
         End n0 = new End("c", N0, N1, freePort(), new Stores(1));
         String address = "127.0.0.1:" + joining.listen(0).port();
-        assertEquals(42, n0.transport.incarnationOf(n5, address).get(20, TimeUnit.SECONDS));
+        assertEquals(
+                new Transport.Identity(42, 9),
+                n0.transport.identityOf(n5, address).get(20, TimeUnit.SECONDS));
         for (String wrong : List.of(address + "0", "nowhere", "127.0.0.1:" + freePort())) {
             ExecutionException failed = assertThrows(
                     ExecutionException.class,
-                    () -> n0.transport.incarnationOf(n5, wrong).get(20, TimeUnit.SECONDS));
+                    () -> n0.transport.identityOf(n5, wrong).get(20, TimeUnit.SECONDS));
             String forOperators = failed.getCause().getMessage();
             assertFalse(forOperators.contains("Exception"), forOperators);
         }
         ExecutionException other = assertThrows(
                 ExecutionException.class,
-                () -> n0.transport.incarnationOf(new NodeId("n6"), address).get(20, TimeUnit.SECONDS));
+                () -> n0.transport.identityOf(new NodeId("n6"), address).get(20, TimeUnit.SECONDS));
         assertTrue(other.getMessage().contains("this is member n5, and n0 wants n6"), other.getMessage());
     }
 
@@ -423,7 +440,7 @@ class NettyTransportTest {
         End n0 = new End("c", N0, N1, freePort(), new Stores(0));
         ExecutionException refused = assertThrows(
                 ExecutionException.class,
-                () -> n0.transport.incarnationOf(N1, address).get(20, TimeUnit.SECONDS));
+                () -> n0.transport.identityOf(N1, address).get(20, TimeUnit.SECONDS));
         assertTrue(refused.getMessage().contains("does not identify its store"), refused.getMessage());
     }
 

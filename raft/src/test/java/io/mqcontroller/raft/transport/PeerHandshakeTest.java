@@ -142,10 +142,9 @@ class PeerHandshakeTest {
 
     @Test
     void suchAMemberCannotBeAdded() throws IOException {
-        CompletableFuture<Long> incarnation = n1.incarnationOf(N0, "127.0.0.1:" + addressOfN0.getLocalPort());
+        CompletableFuture<Transport.Identity> identity = n1.identityOf(N0, "127.0.0.1:" + addressOfN0.getLocalPort());
         answerAsN0(NAMES_OF_0_4_0);
-        String message =
-                assertThrows(ExecutionException.class, incarnation::get).getMessage();
+        String message = assertThrows(ExecutionException.class, identity::get).getMessage();
         assertTrue(message.contains("n0 runs an older release, but 0.7.0 or later is needed"), message);
     }
 

@@ -126,7 +126,8 @@ final class ControllerDaemon implements AutoCloseable {
      * Starts a controller; returns when its ports are open, which is before it knows a leader.
      *
      * @param faults called when the controller can't go on; must end the process
-     * @throws IOException if a part can't start: the store is damaged, another's, or in use; a port is taken
+     * @throws IOException if a part can't start: the store is damaged, another's, or in use; a port is taken; another
+     *     member is too old
      * @throws io.mqcontroller.raft.core.LogDamagedException if the parts of the store do not fit together
      */
     static ControllerDaemon start(Loaded loaded, String version, FaultHandler faults) throws IOException {
@@ -159,6 +160,8 @@ final class ControllerDaemon implements AutoCloseable {
     private void startParts(Optional<Supplier<Set<String>>> routed) throws IOException {
         AccessMetrics accessMetrics = new AccessMetrics(metrics);
         DaemonSecurity security = new DaemonSecurity(loaded, blockingCalls, accessMetrics);
+        new OlderMembers(config.cluster(), config.self(), version, security.login(), OlderMembers.TIMEOUT_MS)
+                .rejectAmong(config.members());
         accessMetrics.watch(security.access().enforcement()::isOpenToEverybody, security.tls()::validUntil);
         BrokerRoleNotifier notifier =
                 new BrokerRoleNotifier(loops, blockingCalls, security.ofBrokers(), remotingMetrics);

@@ -3,6 +3,8 @@ package io.mqcontroller.wire.client;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ClientHello;
 import io.mqcontroller.proto.controller.NodeKind;
+import io.mqcontroller.proto.controller.NodeStatusRequest;
+import io.mqcontroller.proto.controller.OperatorRequest;
 import io.mqcontroller.proto.controller.ProofRequest;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.ServerHello;
@@ -41,6 +43,7 @@ public final class ToolConnection implements AutoCloseable {
     private final Socket socket;
     private final DataInputStream in;
     private long lastRequestId;
+    private ServerHello hello = ServerHello.getDefaultInstance();
 
     private ToolConnection(Socket socket) throws IOException {
         this.socket = socket;
@@ -52,6 +55,40 @@ public final class ToolConnection implements AutoCloseable {
      * @throws IOException also if the other side is no controller; {@link RejectedException} if TLS or the credentials are the cause
      */
     static ToolConnection open(Endpoint endpoint, String version, Login login, int timeoutMs) throws IOException {
+        ToolConnection connection = openToAnyRelease(endpoint, version, login, timeoutMs);
+        Optional<String> tooOld = Release.rejectionOf("the controller", connection.hello.getSoftwareVersion());
+        if (tooOld.isPresent()) {
+            connection.close();
+            throw new IOException(tooOld.get());
+        }
+        return connection;
+    }
+
+    /**
+     * Asks a controller of any release who it is. One that enforces authentication omits its version from the hello, and tells it in
+     * its status to a user who may read that. Otherwise the version stays empty.
+     */
+    public static ServerHello identify(Endpoint endpoint, String version, Login login, int timeoutMs)
+            throws IOException {
+        try (ToolConnection connection = openAs(endpoint, version, login, timeoutMs)) {
+            ServerHello hello = connection.hello;
+            // Without a user the request would only be counted among the rejected ones.
+            if (!hello.getSoftwareVersion().isEmpty() || login.user().isEmpty()) {
+                return hello;
+            }
+            ServerFrame status = connection.call(
+                    ClientFrame.newBuilder()
+                            .setOperator(
+                                    OperatorRequest.newBuilder().setNodeStatus(NodeStatusRequest.getDefaultInstance())),
+                    timeoutMs);
+            return hello.toBuilder()
+                    .setSoftwareVersion(status.getOperator().getNodeStatus().getSoftwareVersion())
+                    .build();
+        }
+    }
+
+    private static ToolConnection openToAnyRelease(Endpoint endpoint, String version, Login login, int timeoutMs)
+            throws IOException {
         try {
             return openAs(endpoint, version, login, timeoutMs);
         } catch (SSLException e) {
@@ -160,11 +197,7 @@ public final class ToolConnection implements AutoCloseable {
         if (answer.getStatus().getCode() != StatusCode.OK) {
             throw new IOException(answer.getStatus().getMessage());
         }
-        Optional<String> tooOld =
-                Release.rejectionOf("the controller", answer.getHello().getSoftwareVersion());
-        if (tooOld.isPresent()) {
-            throw new IOException(tooOld.get());
-        }
+        hello = answer.getHello();
         if (login.user().isPresent() && !answer.getHello().getChallenge().isEmpty()) {
             prove(login.user().get(), answer.getHello(), timeoutMs);
         }

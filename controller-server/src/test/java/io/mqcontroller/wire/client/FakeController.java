@@ -21,6 +21,8 @@ public final class FakeController implements AutoCloseable {
     private final ServerSocket listener;
     private final Function<ClientFrame, ServerFrame.Builder> answers;
     private volatile String version = "";
+    private volatile String cluster = "";
+    private volatile String id = "";
     private final List<ClientFrame.KindCase> asked = new CopyOnWriteArrayList<>();
 
     /** @param answers null: the connection is closed instead */
@@ -45,6 +47,12 @@ public final class FakeController implements AutoCloseable {
     /** Sets the version that it names in its hello. */
     public void run(String release) {
         version = release;
+    }
+
+    /** Sets the cluster and the id that it names in its hello. */
+    public void be(String ofCluster, String nodeId) {
+        cluster = ofCluster;
+        id = nodeId;
     }
 
     public Endpoint endpoint() {
@@ -79,7 +87,10 @@ public final class FakeController implements AutoCloseable {
             ClientFrame request = ClientFrame.parseFrom(payload);
             ServerFrame.Builder answer = status(StatusCode.OK, "");
             if (request.hasHello()) {
-                answer.getHelloBuilder().setSoftwareVersion(version);
+                answer.getHelloBuilder()
+                        .setSoftwareVersion(version)
+                        .setControllerCluster(cluster)
+                        .setNodeId(id);
             } else {
                 asked.add(request.getKindCase());
                 answer = answers.apply(request);

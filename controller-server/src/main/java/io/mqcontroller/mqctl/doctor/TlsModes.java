@@ -19,7 +19,7 @@ final class TlsModes {
     private static final String WHAT = "TLS";
 
     enum Port {
-        HTTP("the controllers' HTTP ports", "set httpTlsMode = enforcing", "upgrade the controllers"),
+        HTTP("the controllers' HTTP ports", "set httpTlsMode = enforcing", ""),
         BROKER("the brokers' client ports", REQUIRING_TLS, "only a running agent reports its mode and its clients"),
         NAME_SERVER("the name servers", REQUIRING_TLS, "give --namesrv, and check that each one responds");
 
@@ -50,9 +50,8 @@ final class TlsModes {
     }
 
     void addController(String id, Map<String, String> configuration) {
-        String mode = configuration.get("httpTlsMode");
         if (!"0".equals(configuration.get("httpListenPort"))) {
-            add(Port.HTTP, id, mode == null ? Mode.UNKNOWN : requiredIf(mode.equalsIgnoreCase("enforcing")));
+            add(Port.HTTP, id, requiredIf("enforcing".equalsIgnoreCase(configuration.get("httpTlsMode"))));
         }
     }
 

@@ -205,7 +205,7 @@ public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers, boolean 
         return nodes.stream().map(Node::failure).distinct().collect(Collectors.joining("; "));
     }
 
-    /** What is wrong with groups; empty if there is no leader, or it is too old to tell. */
+    /** What is wrong with groups; empty if there is no leader. */
     public Optional<GroupProblems> problems() {
         return leader().filter(NodeStatusReply::hasProblems).map(NodeStatusReply::getProblems);
     }

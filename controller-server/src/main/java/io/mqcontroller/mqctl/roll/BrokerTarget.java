@@ -117,7 +117,8 @@ final class BrokerTarget implements RollTarget {
             } else if (!details.getAgent()) {
                 obstacles.add(replica.name() + " runs without the agent, so it cannot switch over without loss");
             } else if (details.getRegisteredMs() == 0) {
-                obstacles.add("the uptime of " + replica.name() + " is unknown; upgrade the controllers first");
+                obstacles.add("the uptime of " + replica.name()
+                        + " is unknown, because the leader has no heartbeat from it yet; try again in a moment");
             }
         }
         return obstacles;

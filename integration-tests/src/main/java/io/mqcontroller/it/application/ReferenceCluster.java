@@ -141,7 +141,7 @@ public final class ReferenceCluster implements AutoCloseable {
         return startApplication(servers, name, jvmOptions);
     }
 
-    /** The same without the permission for transaction checks, which only unmodified brokers and older agents need. */
+    /** The same without the permission for transaction checks, which only unmodified brokers need. */
     public ReferenceApplication startApplicationWithOwnTopicsOnly(String name, List<String> jvmOptions) {
         List<String> options = new ArrayList<>(jvmOptions);
         options.add("-Dit.ownTopicsOnly=true");

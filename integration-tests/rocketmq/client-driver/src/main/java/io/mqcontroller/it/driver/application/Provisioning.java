@@ -81,7 +81,7 @@ final class Provisioning {
                 "Topic:" + MixAll.getRetryTopic(target.group("pop")));
         admin.createAcl(broker, "User:" + user, resources, List.of("Pub", "Sub", "Get"), List.of(), "Allow");
         if (!Boolean.getBoolean("it.ownTopicsOnly")) {
-            // An unmodified broker or an older agent names this topic in a transaction check, and denies the response.
+            // An unmodified broker names this topic in a transaction check, and denies the response.
             admin.createAcl(
                     broker,
                     "User:" + user,

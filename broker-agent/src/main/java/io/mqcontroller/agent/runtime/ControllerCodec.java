@@ -11,7 +11,6 @@ import io.mqcontroller.agent.core.ReplicaView;
 import io.mqcontroller.agent.core.SyncStateSet;
 import io.mqcontroller.agent.core.Unfitness;
 import io.mqcontroller.agent.core.replica.Durability;
-import io.mqcontroller.agent.core.replica.ReplicaDescription;
 import io.mqcontroller.agent.core.reports.ClientCensus;
 import io.mqcontroller.agent.core.reports.ComparisonOrder;
 import io.mqcontroller.agent.core.reports.HealthReport;

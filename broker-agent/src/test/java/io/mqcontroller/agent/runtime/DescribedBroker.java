@@ -3,7 +3,6 @@ package io.mqcontroller.agent.runtime;
 import io.mqcontroller.agent.core.BrokerRelease;
 import io.mqcontroller.agent.core.replica.Durability;
 import io.mqcontroller.agent.core.replica.LogExtent;
-import io.mqcontroller.agent.core.replica.ReplicaDescription;
 import io.mqcontroller.agent.core.replica.StoreCondition;
 import io.mqcontroller.agent.core.reports.LogComparison;
 import java.time.Instant;

@@ -9,7 +9,6 @@ import io.mqcontroller.agent.core.replica.Durability;
 import io.mqcontroller.agent.core.replica.LogExtent;
 import io.mqcontroller.agent.core.replica.LogPosition;
 import io.mqcontroller.agent.core.replica.MasterRole;
-import io.mqcontroller.agent.core.replica.ReplicaDescription;
 import io.mqcontroller.agent.core.replica.SlaveRole;
 import io.mqcontroller.agent.core.replica.StoreCondition;
 import io.mqcontroller.agent.core.replica.WritePermit;

@@ -1,6 +1,10 @@
-package io.mqcontroller.agent.core.replica;
+package io.mqcontroller.agent.runtime;
 
 import io.mqcontroller.agent.core.BrokerRelease;
+import io.mqcontroller.agent.core.replica.Durability;
+import io.mqcontroller.agent.core.replica.LastWriter;
+import io.mqcontroller.agent.core.replica.LogExtent;
+import io.mqcontroller.agent.core.replica.StoreCondition;
 import io.mqcontroller.agent.core.reports.HealthReport;
 import io.mqcontroller.agent.core.reports.LogComparison;
 import io.mqcontroller.agent.core.reports.WorkProgress;

@@ -35,7 +35,6 @@ final class ActionCalls {
     private static final Logger LOG = LoggerFactory.getLogger(ActionCalls.class);
     private static final int NAMED_GROUPS = 5;
 
-    private final ConsoleSources sources;
     private final ControllerService service;
     private final OperatorActions actions;
     private final SignIn signIn;
@@ -43,7 +42,6 @@ final class ActionCalls {
 
     /** @param thread where answers are written */
     ActionCalls(ConsoleSources sources, SignIn signIn, Executor thread) {
-        this.sources = sources;
         this.service = sources.service();
         this.actions = sources.actions();
         this.signIn = signIn;

@@ -237,7 +237,7 @@ final class ControllerDaemon implements AutoCloseable {
                 loops,
                 metrics,
                 alive,
-                consoleSources(loop, node, status, members, problems, ready, actions, leader, security.login()),
+                consoleSources(loop, status, members, problems, ready, actions, leader, security.login()),
                 blockingCalls);
         startRaft(node);
     }
@@ -290,7 +290,6 @@ final class ControllerDaemon implements AutoCloseable {
 
     private ConsoleSources consoleSources(
             ControllerLoop loop,
-            RaftNode node,
             Supplier<RaftStatus> status,
             ControllerMembers members,
             ProblemReporter problems,

@@ -20,6 +20,7 @@ final class RollingUpgrade {
     }
 
     void upgradeWorkstation() {
+        manual.open("operations.md#supported-versions").next("features").run();
         softwareReplacement(WORKSTATION).run();
     }
 

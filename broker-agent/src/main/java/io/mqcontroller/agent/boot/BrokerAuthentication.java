@@ -46,10 +46,6 @@ final class BrokerAuthentication {
         return hostTrust;
     }
 
-    ReplicationTls replicationTls() {
-        return tls;
-    }
-
     void learnReplicasFrom(Supplier<List<ReplicaView>> source) {
         agent = source;
     }

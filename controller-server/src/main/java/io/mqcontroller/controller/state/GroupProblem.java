@@ -53,11 +53,6 @@ public record GroupProblem(
         return reason.isOfReplicas() ? Optional.of(this) : hidden;
     }
 
-    /** The reason of {@link #ofReplicas}. */
-    public Optional<Reason> replicaReason() {
-        return ofReplicas().map(GroupProblem::reason);
-    }
-
     /** How soon an operator must look at a problem. */
     public enum Severity {
         /** At once. */

@@ -5,8 +5,8 @@ import io.mqcontroller.agent.clients.forwarding.ClientForwarding;
 import io.mqcontroller.agent.clients.forwarding.RouteHandover;
 import io.mqcontroller.agent.core.AgentState;
 import io.mqcontroller.agent.core.AgentStatus;
-import io.mqcontroller.agent.core.replica.WritePermit;
 import io.mqcontroller.agent.runtime.BrokerAgent;
+import io.mqcontroller.agent.runtime.WritePermit;
 
 /** Hands the role and the clients of a broker that stops gracefully over to the next master. */
 final class OrderlyStop {

@@ -7,7 +7,6 @@ import io.mqcontroller.agent.core.AgentSettings;
 import io.mqcontroller.agent.core.replica.AgentListener;
 import io.mqcontroller.agent.core.replica.MasterRole;
 import io.mqcontroller.agent.core.replica.SlaveRole;
-import io.mqcontroller.agent.core.replica.WritePermit;
 import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.jobs.OwnThread;
 import io.mqcontroller.agent.jobs.TaskQueue;

@@ -11,7 +11,6 @@ import io.mqcontroller.agent.core.SlaveProgress;
 import io.mqcontroller.agent.core.Unfitness;
 import io.mqcontroller.agent.core.replica.AgentListener;
 import io.mqcontroller.agent.core.replica.LogPosition;
-import io.mqcontroller.agent.core.replica.WritePermit;
 import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.jobs.JobScope;
 import io.mqcontroller.agent.jobs.OwnThread;

@@ -9,7 +9,6 @@ import io.mqcontroller.agent.core.AgentState;
 import io.mqcontroller.agent.core.BrokerRelease;
 import io.mqcontroller.agent.core.replica.MasterRole;
 import io.mqcontroller.agent.core.replica.SlaveRole;
-import io.mqcontroller.agent.core.replica.WritePermit;
 import io.mqcontroller.proto.controller.AgentRole;
 import io.mqcontroller.proto.controller.HeartbeatRequest;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package io.mqcontroller.agent.runtime;
 
-import io.mqcontroller.agent.core.replica.WritePermit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,7 +11,6 @@ import io.mqcontroller.agent.core.replica.LogPosition;
 import io.mqcontroller.agent.core.replica.MasterRole;
 import io.mqcontroller.agent.core.replica.SlaveRole;
 import io.mqcontroller.agent.core.replica.StoreCondition;
-import io.mqcontroller.agent.core.replica.WritePermit;
 import io.mqcontroller.agent.core.reports.ComparisonOrder;
 import java.util.ArrayList;
 import java.util.List;

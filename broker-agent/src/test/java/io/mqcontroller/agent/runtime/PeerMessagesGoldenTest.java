@@ -6,7 +6,6 @@ import io.mqcontroller.agent.compatibility.FormatFacts;
 import io.mqcontroller.agent.core.AckRule;
 import io.mqcontroller.agent.core.AgentAction;
 import io.mqcontroller.agent.core.AgentEvent;
-import io.mqcontroller.agent.core.replica.WritePermit;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.PeerConfirmReply;
 import io.mqcontroller.proto.controller.PeerConfirmRequest;

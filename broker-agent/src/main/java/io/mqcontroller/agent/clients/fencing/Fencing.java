@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.clients.fencing;
 
 import io.mqcontroller.agent.compat.StoreInternals;
-import io.mqcontroller.agent.core.replica.WritePermit;
+import io.mqcontroller.agent.runtime.WritePermit;
 import io.mqcontroller.agent.services.ServicePositions;
 import io.mqcontroller.agent.services.SyncedServices;
 import java.util.function.Consumer;

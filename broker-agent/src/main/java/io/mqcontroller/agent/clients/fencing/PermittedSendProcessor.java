@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.clients.fencing;
 
 import io.mqcontroller.agent.compat.RequestFields;
-import io.mqcontroller.agent.core.replica.WritePermit;
+import io.mqcontroller.agent.runtime.WritePermit;
 import io.netty.channel.ChannelHandlerContext;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.processor.SendMessageProcessor;

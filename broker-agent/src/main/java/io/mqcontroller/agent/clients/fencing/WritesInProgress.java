@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.clients.fencing;
 
-import io.mqcontroller.agent.core.replica.WritePermit;
 import io.mqcontroller.agent.jobs.Wait;
+import io.mqcontroller.agent.runtime.WritePermit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

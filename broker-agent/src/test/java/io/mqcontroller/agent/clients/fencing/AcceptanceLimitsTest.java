@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.mqcontroller.agent.clients.decide.RequestKind;
-import io.mqcontroller.agent.core.replica.WritePermit;
 import io.mqcontroller.agent.replication.StoreHealth;
 import io.mqcontroller.agent.replication.StoreReplica;
+import io.mqcontroller.agent.runtime.WritePermit;
 import io.mqcontroller.agent.services.BrokerScenario;
 import java.util.List;
 import java.util.Map;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.compat.TransactionThreads;
-import io.mqcontroller.agent.core.replica.WritePermit;
 import io.mqcontroller.agent.jobs.JobScope;
 import io.mqcontroller.agent.replication.StoreHealth;
 import io.mqcontroller.agent.replication.StoreReplica;
+import io.mqcontroller.agent.runtime.WritePermit;
 import io.mqcontroller.agent.services.BrokerScenario;
 import io.mqcontroller.agent.services.ServicePositions;
 import java.lang.reflect.Method;

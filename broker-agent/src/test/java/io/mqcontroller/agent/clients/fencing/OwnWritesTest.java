@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.agent.core.replica.WritePermit;
 import io.mqcontroller.agent.metadata.tables.UnstartedBroker;
 import io.mqcontroller.agent.replication.ConfirmedHaService;
 import io.mqcontroller.agent.replication.StoreReplica;
 import io.mqcontroller.agent.replication.StoreScenario;
+import io.mqcontroller.agent.runtime.WritePermit;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;

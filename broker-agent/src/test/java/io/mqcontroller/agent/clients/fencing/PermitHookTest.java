@@ -3,12 +3,12 @@ package io.mqcontroller.agent.clients.fencing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.mqcontroller.agent.core.replica.WritePermit;
 import io.mqcontroller.agent.metadata.tables.UnstartedBroker;
 import io.mqcontroller.agent.replication.ConfirmedHaService;
 import io.mqcontroller.agent.replication.StoreHealth;
 import io.mqcontroller.agent.replication.StoreReplica;
 import io.mqcontroller.agent.replication.StoreScenario;
+import io.mqcontroller.agent.runtime.WritePermit;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.lang.reflect.Field;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.agent.core.replica.WritePermit;
+import io.mqcontroller.agent.runtime.WritePermit;
 import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
 

@@ -1,4 +1,4 @@
-package io.mqcontroller.agent.core.replica;
+package io.mqcontroller.agent.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,4 +1,4 @@
-package io.mqcontroller.agent.core.replica;
+package io.mqcontroller.agent.runtime;
 
 import java.util.function.LongSupplier;
 

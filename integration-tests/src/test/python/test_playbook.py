@@ -186,27 +186,25 @@ class PlaybookTest(unittest.TestCase):
 
     def test_no_broker_goes_straight_between_off_and_enforcing(self):
         broker = self.inventory(allow_downtime=False).brokers[0]
-        broker.conf, broker.override, wanted = (self.desk / name for name in ('broker.conf', 'override', 'wanted.conf'))
+        broker.conf, wanted = (self.desk / name for name in ('broker.conf', 'wanted.conf'))
 
-        def is_allowed(release, mode, next_release, next_mode):
-            write(broker.override, f'exec {release}/bin/mqbroker -c x')
+        def is_allowed(mode, next_mode):
             write(broker.conf, f'replicationTls={mode}')
             write(wanted, f'replicationTls={next_mode}')
-            step = installer.Installer(broker.machine, {'releases': {'mqcontroller': next_release}, 'java_home': ''}, {})
-            with mock.patch.multiple(installer, Process=lambda service: SimpleNamespace(running=True),
-                                     run=lambda program, *_, **__: 'replicationTls=x' if program.startswith('/new') else ''):
+            step = installer.Installer(broker.machine, {'releases': {'mqcontroller': '/m'}, 'java_home': ''}, {})
+            with mock.patch.object(installer, 'Process', lambda service: SimpleNamespace(running=True)):
                 try:
                     step._check_replication_tls(broker, wanted)
                 except Failure:
                     return False
             return True
 
-        self.assertTrue(is_allowed('/old', 'permissive', '/new', 'permissive'))
-        self.assertTrue(is_allowed('/new', 'permissive', '/new', 'enforcing'))
-        self.assertTrue(is_allowed('/new', 'enforcing', '/new', 'permissive'))
-        self.assertFalse(is_allowed('/old', 'permissive', '/new', 'enforcing'))
-        self.assertFalse(is_allowed('/new', 'enforcing', '/old', 'enforcing'))
-        self.assertFalse(is_allowed('/new', 'enforcing', '/new', 'false'))
+        self.assertTrue(is_allowed('off', 'permissive'))
+        self.assertTrue(is_allowed('permissive', 'enforcing'))
+        self.assertTrue(is_allowed('enforcing', 'permissive'))
+        self.assertFalse(is_allowed('off', 'enforcing'))
+        self.assertFalse(is_allowed('enforcing', 'off'))
+        self.assertFalse(is_allowed('enforcing', 'false'))
 
     def test_only_the_inventory_changes_whether_clients_need_tls(self):
         for wanted, options in (('', []), (True, ['--require-tls']), (False, ['--no-require-tls'])):

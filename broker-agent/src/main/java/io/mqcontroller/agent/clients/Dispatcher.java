@@ -544,7 +544,7 @@ public final class Dispatcher {
 
     // 6. Respond
 
-    /** Sees the response to a call with a deadline on its way to the socket, whoever has written it. */
+    /** Sees the response to a call with a deadline on its way to the socket, from RocketMQ or from the agent. */
     private final class Responses implements CallsInFlight.Listener {
         private final Call call;
 

@@ -4,11 +4,13 @@ import io.mqcontroller.agent.addresses.VirtualIp;
 import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.AgentState;
 import io.mqcontroller.agent.core.AgentStatus;
+import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.jobs.logging.BrokerLog;
 import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.runtime.ControllerAccess;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -31,6 +33,7 @@ public final class BrokerCompanion implements AutoCloseable {
     private final ControllerAccess login;
     private final AgentConfig config;
     private final Companion companion;
+    private final MemoryKeeper keeper = new MemoryKeeper();
     private EndReport successor;
     private volatile long askedNanos;
     private volatile boolean stopping;
@@ -59,6 +62,17 @@ public final class BrokerCompanion implements AutoCloseable {
                 virtualIp::registerAgain,
                 new BrokerLog());
         companion.start();
+        JobKind.WATCH_COMPANION.execute(this::startKeeper);
+    }
+
+    private void startKeeper() {
+        try {
+            keeper.start();
+        } catch (IOException e) {
+            new BrokerLog()
+                    .info("no process keeps the broker's memory, because " + e.getMessage()
+                            + "; the failover after a kill waits until the kernel has freed that memory");
+        }
     }
 
     /** RocketMQ's jars are needed for its TLS only. */
@@ -162,5 +176,6 @@ public final class BrokerCompanion implements AutoCloseable {
     @Override
     public void close() {
         companion.close();
+        keeper.close();
     }
 }

@@ -114,6 +114,7 @@ public final class SmallDisk implements AutoCloseable {
     /** With all that is on it. Whoever had files open there should have ended. */
     @Override
     public void close() {
-        NetworkCommand.run("umount", folder.toString());
+        // The mappings of a killed broker outlive it for a moment.
+        NetworkCommand.run("umount", "--lazy", folder.toString());
     }
 }

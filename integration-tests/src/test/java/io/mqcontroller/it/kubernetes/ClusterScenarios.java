@@ -221,7 +221,8 @@ abstract class ClusterScenarios {
     /** The command that signals the broker's process in its container. */
     static String signal(Pod pod, String signal) {
         return "kubectl exec " + pod.name() + " -- sh -c 'kill -" + signal
-                + " $(grep -l \"[A]gentBrokerMain\" /proc/[0-9]*/cmdline | cut -d/ -f3)'";
+                + " $(grep -l \"[A]gentBrokerMain\" /proc/[0-9]*/cmdline | sed s/cmdline/comm/"
+                + " | xargs grep -L mqbroker-memory | cut -d/ -f3)'";
     }
 
     final void failOver(String command) {

@@ -61,6 +61,7 @@ public final class BrokerCompanion implements AutoCloseable {
                 agent::lookSoon,
                 virtualIp::registerAgain,
                 new BrokerLog());
+        agent.onRoleChange(companion::onRoleChange);
         companion.start();
         JobKind.WATCH_COMPANION.execute(this::startKeeper);
     }

@@ -43,8 +43,8 @@ public final class Companion implements AutoCloseable {
     private static final List<String> INHERITED_PROPERTIES =
             List.of("sun.net.inetaddr.ttl", "sun.net.inetaddr.negative.ttl", "java.security.properties");
 
-    /** The controllers' addresses may change while the broker stays master. Reading them may take a name lookup. */
-    private static final long REVISE_MS = 1_000;
+    /** How often a companion that has not opened all its tunnels is checked. */
+    private static final long TUNNELS_CHECK_MS = 50;
 
     /** Where one can't run, the next one most likely can't either. */
     private static final long START_AGAIN_MS = 60_000;
@@ -72,6 +72,7 @@ public final class Companion implements AutoCloseable {
     private Phase phase = Phase.ABSENT;
     private LastWill told;
     private long revisedNanos;
+    private long pausedUntilMs = Long.MIN_VALUE;
     private Process process;
     private DataOutputStream pipe;
     /** Of the pulse. The process deletes it, unless it ends before. */
@@ -111,6 +112,11 @@ public final class Companion implements AutoCloseable {
         job.start(this::supervise);
     }
 
+    /** To be called when the masterEpoch may have changed. Any thread; does not block. */
+    public void onRoleChange() {
+        job.wake();
+    }
+
     /** Up to which masterEpoch the broker's write permits were ended. */
     public long revokedEpoch() {
         return heart.revokedEpoch();
@@ -135,11 +141,14 @@ public final class Companion implements AutoCloseable {
 
     /** Returns the time until the next round. */
     private long supervise() {
+        if (Clock.monotonicMs() < pausedUntilMs) {
+            return Math.max(0, pausedUntilMs - Clock.monotonicMs());
+        }
         if (phase == Phase.JUST_ENDED) {
             // A name server drops a broker in the background, which can undo the first registration.
             whenTunnelsChange.run();
             phase = Phase.ABSENT;
-            return START_AGAIN_MS;
+            return pause(START_AGAIN_MS);
         }
         try {
             if (phase == Phase.ABSENT) {
@@ -149,7 +158,10 @@ public final class Companion implements AutoCloseable {
             }
             if (process.isAlive()) {
                 keepTold();
-                return JobKind.WATCH_COMPANION.periodMs();
+                // The controllers' addresses may change while the broker keeps its role.
+                return tunnels.keySet().containsAll(told.nameServers())
+                        ? JobKind.WATCH_COMPANION.periodMs()
+                        : TUNNELS_CHECK_MS;
             }
             log.warn("the companion has exited; starting a new one", null);
         } catch (IOException | RuntimeException e) {
@@ -160,13 +172,24 @@ public final class Companion implements AutoCloseable {
         phase = Phase.JUST_ENDED;
         // It may run still, and would take the end of its pipe for the broker's.
         endProcess();
+        heart.setMaster(false);
         useTunnels(Map.of());
-        return REVISE_MS;
+        return pause(JobKind.WATCH_COMPANION.periodMs());
+    }
+
+    /** Returns a pause that no wake-up shortens. */
+    private long pause(long ms) {
+        pausedUntilMs = Clock.monotonicMs() + ms;
+        return ms;
     }
 
     private void keepTold() throws IOException {
         int epoch = masterEpoch.get().orElse(told == null ? 0 : told.masterEpoch());
-        if (told == null || epoch != told.masterEpoch() || Clock.msSince(revisedNanos) > REVISE_MS) {
+        heart.setMaster(epoch > 0);
+        // A will may take a name lookup.
+        if (told == null
+                || epoch != told.masterEpoch()
+                || Clock.msSince(revisedNanos) >= JobKind.WATCH_COMPANION.periodMs()) {
             LastWill revised = will.apply(epoch);
             if (!revised.equals(told)) {
                 revised.write(pipe);
@@ -195,6 +218,8 @@ public final class Companion implements AutoCloseable {
         // They may hold what only one process can have, such as the port of an exporter.
         builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
         process = builder.start();
+        // The name servers drop the broker with its tunnels.
+        var _ = process.onExit().thenRun(job::wake);
         pipe = new DataOutputStream(new BufferedOutputStream(process.getOutputStream()));
         Files.writeString(processFile, process.pid() + "\n");
     }

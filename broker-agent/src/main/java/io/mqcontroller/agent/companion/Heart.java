@@ -1,20 +1,22 @@
 package io.mqcontroller.agent.companion;
 
 import io.mqcontroller.agent.jobs.OwnThread;
-import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.runtime.AgentFailure;
+import io.mqcontroller.agent.runtime.Clock;
 import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * The broker's side of the {@link Pulse}: shows that the process runs, on a thread that does nothing else. Whatever kept it waiting
- * would look as if the whole process stood still.
+ * Shows in the {@link Pulse} that a master's process runs, on a thread that does nothing else. Whatever kept it waiting would look as if
+ * the whole process hung. In any other role the thread rests.
  */
 final class Heart implements AutoCloseable {
     private final Runnable whenRevoked;
     private final Thread thread = OwnThread.PULSE.newThread(AgentFailure.ifEnds(this::beat));
     /** Null: nobody has listened yet. */
     private volatile Pulse pulse;
+
+    private boolean master;
 
     /** @param whenRevoked is called when the write permit was ended because the process stood still */
     Heart(Runnable whenRevoked) {
@@ -26,6 +28,7 @@ final class Heart implements AutoCloseable {
         Path file = Pulse.newFile();
         Pulse next = Pulse.open(file);
         next.revoke(revokedEpoch());
+        next.beat(Pulse.RESTING);
         pulse = next;
         if (thread.getState() == Thread.State.NEW) {
             thread.start();
@@ -43,17 +46,24 @@ final class Heart implements AutoCloseable {
         return pulse;
     }
 
-    private void beat() {
+    synchronized void setMaster(boolean isMaster) {
+        if (master != isMaster) {
+            master = isMaster;
+            notifyAll();
+        }
+    }
+
+    private synchronized void beat() {
         long known = 0;
         try {
             while (true) {
-                pulse.beat();
+                pulse.beat(master ? Clock.monotonicMs() : Pulse.RESTING);
                 long revoked = revokedEpoch();
                 if (revoked > known) {
                     known = revoked;
                     whenRevoked.run();
                 }
-                Wait.pause(Pulse.BEAT_MS);
+                wait(master ? Pulse.BEAT_MS : 0);
             }
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();

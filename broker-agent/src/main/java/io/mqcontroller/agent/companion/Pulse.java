@@ -16,8 +16,10 @@ import java.util.OptionalInt;
  * stands still: a process that stands still can't be told anything, but it finds this when it goes on.
  */
 public final class Pulse {
-    /** How often the broker shows that it runs. */
-    static final long BEAT_MS = 25;
+    /** How often a master shows that it runs. */
+    static final long BEAT_MS = 50;
+    /** Stands for the time of the last beat in a broker that is not master. */
+    static final long RESTING = Long.MAX_VALUE;
     /** The broker registers directly with any further name servers. */
     static final int TUNNELS = 32;
 
@@ -26,7 +28,7 @@ public final class Pulse {
 
     private static final VarHandle NUMBERS =
             MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.nativeOrder());
-    private static final int BEATS_AT = 0;
+    private static final int BEAT_AT = 0;
     private static final int REVOKED_AT = Long.BYTES;
     private static final int TUNNELS_AT = 2 * Long.BYTES;
     private static final int CALLS_AT = TUNNELS_AT + TUNNELS * Long.BYTES;
@@ -60,12 +62,13 @@ public final class Pulse {
         }
     }
 
-    void beat() {
-        NUMBERS.getAndAdd(memory, BEATS_AT, 1L);
+    /** @param nowMs on the machine's monotonic clock, which both processes share */
+    void beat(long nowMs) {
+        NUMBERS.setVolatile(memory, BEAT_AT, nowMs);
     }
 
-    long beats() {
-        return (long) NUMBERS.getVolatile(memory, BEATS_AT);
+    long lastBeatMs() {
+        return (long) NUMBERS.getVolatile(memory, BEAT_AT);
     }
 
     /** Ends the broker's permit to write under this masterEpoch and all before it. A newer one gives a new permit. */

@@ -23,8 +23,6 @@ public final class StandstillWatch implements Runnable {
     private final Consumer<LastWill> whenReplaced;
     private final Consumer<String> log;
     private final Standstill standstill;
-    private long lastBeats = -1;
-    private long lastBeatNanos;
     private volatile Optional<String> successorAtKill = Optional.empty();
 
     /**
@@ -45,6 +43,7 @@ public final class StandstillWatch implements Runnable {
         this.whenReplaced = whenReplaced;
         this.log = log;
         standstill = new Standstill(
+                () -> ThreadStates.isStopped(broker.pid()),
                 () -> broker.info().totalCpuDuration().orElse(Duration.ZERO).toMillis(),
                 () -> ThreadStates.waitsForCpu(broker.pid()));
     }
@@ -57,25 +56,20 @@ public final class StandstillWatch implements Runnable {
     /** Until it is interrupted. */
     @Override
     public void run() {
-        long originNanos = System.nanoTime();
-        long handledBeats = -1;
+        long handledBeatMs = Pulse.RESTING;
         try {
             while (true) {
-                Thread.sleep(Standstill.LOOK_MS);
                 LastWill now = will.get();
-                long beats = pulse.beats();
-                if (beats != lastBeats) {
-                    lastBeats = beats;
-                    lastBeatNanos = System.nanoTime();
-                }
+                long beatMs = pulse.lastBeatMs();
                 // A broker that stays frozen after it was replaced is handled only once.
-                if (standstill.look(Clock.msSince(originNanos), beats)
-                        && beats != handledBeats
+                if (standstill.look(Clock.monotonicMs(), beatMs)
+                        && beatMs != handledBeatMs
                         && now != null
                         && now.masterEpoch() > 0) {
-                    replace(now);
-                    handledBeats = beats;
+                    replace(now, beatMs);
+                    handledBeatMs = beatMs;
                 }
+                Thread.sleep(Math.max(0, standstill.dueMs() - Clock.monotonicMs()));
             }
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
@@ -83,20 +77,19 @@ public final class StandstillWatch implements Runnable {
     }
 
     /** Returns when the broker has resumed, or nothing is left to do. */
-    private void replace(LastWill master) throws InterruptedException {
-        long beats = pulse.beats();
+    private void replace(LastWill master, long beatMs) throws InterruptedException {
         long beganNanos = System.nanoTime();
         KillDecision decision = new KillDecision();
         Verdict verdict = Verdict.NO_SUCCESSOR;
         try (EndReport report = new EndReport(master, controllers)) {
-            report(master, report);
+            report(master, report, beatMs);
             // Before the first check for a stalled disk, which is slow, and can overlap with the election.
             report.awaitChange(ASK_AGAIN_MS);
             decision.foresee(report.successor().isEmpty() && report.isDispensable());
-            if (pulse.beats() == beats) {
-                report(master, report);
+            if (pulse.lastBeatMs() == beatMs) {
+                report(master, report, beatMs);
             }
-            while (pulse.beats() == beats) {
+            while (pulse.lastBeatMs() == beatMs) {
                 Optional<String> successor = report.successor();
                 Verdict before = verdict;
                 verdict = decision.decide(
@@ -110,7 +103,7 @@ public final class StandstillWatch implements Runnable {
                 if (successor.isPresent() && !master.killFrozen()) {
                     return;
                 }
-                if (verdict == Verdict.KILL && pulse.beats() == beats) {
+                if (verdict == Verdict.KILL && pulse.lastBeatMs() == beatMs) {
                     successorAtKill = successor;
                     kill();
                     return;
@@ -118,25 +111,24 @@ public final class StandstillWatch implements Runnable {
                 if (verdict != before && verdict != Verdict.KILL && successor.isPresent()) {
                     log.accept(verdict.text);
                 }
-                report(master, report);
+                report(master, report, beatMs);
                 report.awaitChange(Math.min(MAX_PAUSE_MS, ASK_AGAIN_MS + Clock.msSince(beganNanos) / 10));
             }
             log.accept("the broker has resumed");
         }
     }
 
-    private void report(LastWill master, EndReport report) {
-        if (pulse.revokedEpoch() < master.masterEpoch()
-                && (report.isReplaceable() || report.successor().isPresent())) {
+    private void report(LastWill master, EndReport report, long beatMs) {
+        if (pulse.revokedEpoch() >= master.masterEpoch()) {
+            report.send(Clock.monotonicMs() - beatMs);
+        } else if (report.isReplaceable() || report.successor().isPresent()) {
             pulse.revoke(master.masterEpoch());
+            report.send(Clock.monotonicMs() - beatMs);
             log.accept("broker " + master.brokerId() + " of " + master.brokerName() + ", master under epoch "
                     + master.masterEpoch() + ", is hung; its write permit is revoked");
             whenReplaced.accept(master);
-        }
-        if (pulse.revokedEpoch() < master.masterEpoch()) {
-            report.ask();
         } else {
-            report.send(Clock.msSince(lastBeatNanos));
+            report.ask();
         }
     }
 

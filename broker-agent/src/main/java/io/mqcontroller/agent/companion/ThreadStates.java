@@ -31,9 +31,13 @@ final class ThreadStates {
         return waitsForCpu(Path.of("/proc", Long.toString(pid)));
     }
 
-    /** A signal stops all threads, which saves reading hundreds of files before that failover. */
     static boolean waitsForCpu(Path process) {
-        return !is('T', process) && anyThreadIs('R', process);
+        return anyThreadIs('R', process);
+    }
+
+    /** A signal stops all threads, so the first one is enough. A tracer, which stops a thread for each system call, shows another state. */
+    static boolean isStopped(long pid) {
+        return is('T', Path.of("/proc", Long.toString(pid)));
     }
 
     private static boolean anyThreadIs(char state, Path process) {

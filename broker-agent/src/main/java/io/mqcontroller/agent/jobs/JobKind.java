@@ -34,7 +34,7 @@ public enum JobKind implements Executor {
     PLACE_VIRTUAL_IP(NETWORK, AddressPlacement.LOOK_EVERY_MS, "the placement of the virtual IP"),
     UPDATE_SERVICE(NETWORK, 2_000, "the update of the master's Service"),
     HAND_OVER_ROUTE(NETWORK, 20, "the wait for the next master's route"),
-    WATCH_COMPANION(DISK, 50, "the supervision of the companion"),
+    WATCH_COMPANION(DISK, 1_000, "the supervision of the companion"),
     ANNOUNCE_VIRTUAL_IP(NETWORK, "the announcement of the virtual IP"),
     CALL_NAME_SERVER(NETWORK, "a call to a name server"),
     HAND_OVER_PORTS(DISK, "the hand-over of the ports"),

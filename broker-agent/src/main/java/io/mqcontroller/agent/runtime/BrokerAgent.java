@@ -56,6 +56,7 @@ public final class BrokerAgent {
     private final Thread thread;
     private long revokedEpoch;
     private volatile AgentStatus status;
+    private volatile Runnable whenRoleChanges = () -> {};
     private volatile List<String> members = List.of();
     private volatile List<ReplicaView> replicas = List.of();
     private volatile boolean ended;
@@ -148,6 +149,11 @@ public final class BrokerAgent {
         if (looksSoon.compareAndSet(false, true)) {
             mailbox.offer(new AgentEvent.Woken());
         }
+    }
+
+    /** Runs this on the agent's thread after the state or the epoch in its {@link #status} has changed. It must not block. */
+    public void onRoleChange(Runnable action) {
+        whenRoleChanges = action;
     }
 
     /** Answers a question of another agent that came over the broker's port. Any thread. */
@@ -257,7 +263,11 @@ public final class BrokerAgent {
 
     private void step(AgentEvent event) {
         core.step(clock.nowMs(), event).forEach(executor::execute);
+        AgentStatus before = status;
         status = core.status();
+        if (before == null || before.state() != status.state() || before.roleEpoch() != status.roleEpoch()) {
+            whenRoleChanges.run();
+        }
         members = core.members();
         replicas = core.replicas();
         executor.brokerId(status.brokerId());

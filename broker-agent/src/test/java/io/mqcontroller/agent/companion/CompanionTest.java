@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.companion;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -150,6 +151,22 @@ class CompanionTest {
                     .atMost(20, TimeUnit.SECONDS)
                     .until(() ->
                             Files.exists(output) && Files.readString(output).contains("leader:1"));
+        }
+    }
+
+    @Test
+    void onlyAMasterShowsAPulse() throws Exception {
+        try (Heart heart = new Heart(() -> {})) {
+            Files.delete(heart.share());
+            assertEquals(Pulse.RESTING, heart.pulse().lastBeatMs());
+
+            heart.setMaster(true);
+            long first =
+                    await().atMost(60, TimeUnit.SECONDS).until(heart.pulse()::lastBeatMs, ms -> ms != Pulse.RESTING);
+            await().atMost(60, TimeUnit.SECONDS).until(() -> heart.pulse().lastBeatMs() > first);
+
+            heart.setMaster(false);
+            await().atMost(60, TimeUnit.SECONDS).until(() -> heart.pulse().lastBeatMs() == Pulse.RESTING);
         }
     }
 

@@ -10,10 +10,12 @@ import org.junit.jupiter.api.Test;
 class StandstillTest {
     private static final long NEVER = -1;
 
-    private final Standstill standstill = new Standstill(this::processorMs, () -> this.starved);
+    private final Standstill standstill = new Standstill(() -> this.stopped, this::processorMs, () -> this.starved);
+    private boolean stopped;
     private boolean starved;
     private long nowMs = 1_000_000;
-    private long beats;
+    private long beatMs;
+    private int looks;
     private long processorMs;
 
     @BeforeEach
@@ -23,9 +25,10 @@ class StandstillTest {
 
     private void run(long forMs) {
         for (long untilMs = nowMs + forMs; nowMs < untilMs; ) {
-            beats += 2;
+            nowMs = Math.max(nowMs, standstill.dueMs());
+            beatMs = nowMs;
             processorMs += 5;
-            assertFalse(look(Standstill.LOOK_MS));
+            assertFalse(look(0));
         }
     }
 
@@ -35,14 +38,16 @@ class StandstillTest {
 
     private boolean look(long afterMs) {
         nowMs += afterMs;
-        return standstill.look(nowMs, beats);
+        looks++;
+        return standstill.look(nowMs, beatMs);
     }
 
     /** Without a beat: after how long it counts as standing still. */
     private long noticedAfterMs(long withinMs, long processorShare) {
         for (long beganMs = nowMs; nowMs - beganMs < withinMs; ) {
-            processorMs += Standstill.LOOK_MS * processorShare / 100;
-            if (look(Standstill.LOOK_MS)) {
+            long pauseMs = standstill.dueMs() - nowMs;
+            processorMs += pauseMs * processorShare / 100;
+            if (look(pauseMs)) {
                 return nowMs - beganMs;
             }
         }
@@ -50,7 +55,33 @@ class StandstillTest {
     }
 
     @Test
-    void aProcessThatIsStopped() {
+    void aStoppedProcessIsHungSoonWhateverItDidBefore() {
+        assertEquals(NEVER, noticedAfterMs(500, 0));
+        run(1_000);
+        stopped = true;
+
+        assertEquals(Standstill.STOPPED_MS, noticedAfterMs(5_000, 0));
+    }
+
+    @Test
+    void aShorterStopPassesUnnoticed() {
+        stopped = true;
+
+        run(5_000);
+    }
+
+    @Test
+    void aBrokerThatIsNotMasterIsNeverHungAndRarelyChecked() {
+        beatMs = Pulse.RESTING;
+        stopped = true;
+        looks = 0;
+
+        assertEquals(NEVER, noticedAfterMs(5_000, 0));
+        assertTrue(looks <= 11, looks + " looks");
+    }
+
+    @Test
+    void aProcessThatIsSilentAndIdleIsHung() {
         assertEquals(Standstill.SHORTEST_MS, noticedAfterMs(5_000, 0));
     }
 

@@ -8,6 +8,13 @@ record Column(ComparedSystem system, ComparedSize size, int rate, String client)
                 + client;
     }
 
+    /** Whether this is our cluster, and the other one took turns with it. */
+    boolean isOursBeside(Column other) {
+        return system == ComparedSystem.OURS
+                && other.system != system
+                && other.equals(new Column(other.system, size, rate, client));
+    }
+
     @Override
     public String toString() {
         return system + (size == ComparedSize.NEW ? "" : "-" + size) + "-" + rate + "-" + client.replace('.', '_');

@@ -21,7 +21,9 @@ enum ComparedEvent {
     MASTER_AND_LEADER_KILLED("the master and the leader are killed"),
     MASTER_KILLED_LEADER_HANGS("the master is killed and the leader hangs"),
     MACHINE_LOST("the master's machine is lost"),
-    MACHINE_LOST_WITH_LEADER("the master's machine is lost with the leader");
+    MACHINE_LOST_WITH_LEADER("the master's machine is lost with the leader"),
+    LARGE_MASTER_KILLED("a large master is killed"),
+    NEW_SUCCESSOR("the master is killed, and its successor is new");
 
     final String title;
 
@@ -49,11 +51,17 @@ enum ComparedEvent {
         };
     }
 
+    /** The event of which this one is a harder case. */
+    Optional<ComparedEvent> baseline() {
+        return this == LARGE_MASTER_KILLED || this == NEW_SUCCESSOR ? Optional.of(MASTER_KILLED) : Optional.empty();
+    }
+
     Optional<Requirement> requirement() {
         return switch (this) {
             case SWITCHOVER -> Optional.of(Requirement.SWITCHOVER);
             case MASTER_STOPPED -> Optional.of(Requirement.GRACEFUL_STOP);
-            case MASTER_KILLED, MASTER_HANGS -> Optional.of(Requirement.KILL_OR_HANG);
+            case MASTER_KILLED, MASTER_HANGS, LARGE_MASTER_KILLED, NEW_SUCCESSOR ->
+                Optional.of(Requirement.KILL_OR_HANG);
             default -> Optional.empty();
         };
     }

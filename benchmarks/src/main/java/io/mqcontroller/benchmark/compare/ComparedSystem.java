@@ -5,6 +5,7 @@ import java.util.Locale;
 /** Names the systems that are compared. */
 enum ComparedSystem {
     OURS("mqcontroller with the agent"),
+    BESIDE("the other build"),
     UNMODIFIED("mqcontroller without the agent"),
     APACHE("Apache's controller"),
     DLEDGER("DLedger mode");
@@ -13,6 +14,10 @@ enum ComparedSystem {
 
     ComparedSystem(String title) {
         this.title = title;
+    }
+
+    boolean hasAgents() {
+        return this == OURS || this == BESIDE;
     }
 
     @Override

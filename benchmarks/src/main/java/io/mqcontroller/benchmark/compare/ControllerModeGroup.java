@@ -6,8 +6,6 @@ import io.mqcontroller.it.broker.BrokerKind;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.ControllerClient;
 import io.mqcontroller.it.controller.ControllerCluster;
-import io.mqcontroller.it.controller.ControllerNode;
-import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.remoting.Answer;
 import io.mqcontroller.it.remoting.Json;
 import java.io.IOException;
@@ -44,11 +42,6 @@ record ControllerModeGroup(ReferenceCluster cluster) implements ReplicaGroup {
     }
 
     @Override
-    public Optional<GroupView> view() {
-        return cluster.servers().group();
-    }
-
-    @Override
     public Optional<ControllerCluster> controllers() {
         return Optional.of(cluster.servers().controllers());
     }
@@ -59,6 +52,13 @@ record ControllerModeGroup(ReferenceCluster cluster) implements ReplicaGroup {
             // Loading mqctl takes seconds of CPU time, which would count against the first switchover.
             cluster.mqctl("group", "list");
         }
+    }
+
+    @Override
+    public Broker awaitMaster() {
+        TestCluster servers = cluster.servers();
+        return servers.await("the group has a master", 60, servers::findMaster, Optional::isPresent)
+                .orElseThrow();
     }
 
     @Override
@@ -134,17 +134,6 @@ record ControllerModeGroup(ReferenceCluster cluster) implements ReplicaGroup {
             }
         }
         return latest;
-    }
-
-    @Override
-    public void placeLeader(Broker broker, boolean onItsHost) {
-        ControllerCluster controllers = cluster.servers().controllers();
-        List<ControllerNode> wanted = controllers.nodes().stream()
-                .filter(node -> node.host().equals(broker.host()) == onItsHost)
-                .toList();
-        if (!wanted.contains(controllers.awaitLeader())) {
-            cluster.mqctl("node", "transfer", wanted.get(0).id());
-        }
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.mqcontroller.benchmark.compare;
 
 import io.mqcontroller.it.recovery.CpuUsage;
 import io.mqcontroller.it.recovery.Disruption;
+import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -12,11 +13,12 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Collects the runs, and renders their medians and their worst figures as Markdown. */
 final class DisruptionTable {
 
-    record Run(Column column, ComparedEvent event, CpuUsage before, Disruption disruption) {
+    record Run(Column column, ComparedEvent event, int round, CpuUsage before, Disruption disruption) {
         boolean violatesRequirement() {
             return event.requirement()
                     .filter(required -> !required.holds(disruption, column.rate()))
@@ -32,17 +34,24 @@ final class DisruptionTable {
 
     private record Figure(Column column, String row, double value) {}
 
+    private record Step(Column column, ComparedEvent event, PauseStep step, long ms) {}
+
     /** Read by the shutdown hook of an interrupted run, as are the other lists. */
     private final List<Run> runs = new CopyOnWriteArrayList<>();
 
     private final List<Figure> figures = new CopyOnWriteArrayList<>();
+    private final List<Step> steps = new CopyOnWriteArrayList<>();
     private final List<String> remarks = new CopyOnWriteArrayList<>();
 
     void add(Run run) {
         runs.add(run);
     }
 
-    /** Adds a sample to the table of phases, starts and idle usage. */
+    void addStep(Column column, ComparedEvent event, PauseStep step, long ms) {
+        steps.add(new Step(column, event, step, ms));
+    }
+
+    /** Adds a sample to the table of usage, starts and other figures. NaN stands for an unknown one. */
     void addFigure(Column column, String row, double value) {
         figures.add(new Figure(column, row, value));
     }
@@ -55,6 +64,14 @@ final class DisruptionTable {
         return byEvent(
                         "median pause | worst pause | median recovery | worst recovery | median delay | worst delay | failed sends",
                         DisruptionTable::times)
+                + ratios()
+                + (steps.isEmpty()
+                        ? ""
+                        : byEvent(
+                                Stream.of(PauseStep.values())
+                                        .map(step -> step.title + ", ms")
+                                        .collect(Collectors.joining(" | ")),
+                                this::medianSteps))
                 + byEvent(
                         "last failure | sends not made | most connections opened | most closed | silent seconds | CPU before | compilers before | requirement",
                         DisruptionTable::requirement)
@@ -76,6 +93,75 @@ final class DisruptionTable {
         rows.forEach((title, row) ->
                 text.append("| " + title + " | " + row.size() + " | " + String.join(" | ", cells.apply(row)) + " |\n"));
         return text + "\n";
+    }
+
+    /** Divides our pause by that of each other system under the same load, and the pause of a harder case by its baseline's. */
+    private String ratios() {
+        StringBuilder rows = new StringBuilder();
+        List<Column> columns = runs.stream().map(Run::column).distinct().toList();
+        for (ComparedEvent event : ComparedEvent.values()) {
+            for (Column column : columns) {
+                for (Column peer : columns) {
+                    if (column.isOursBeside(peer)) {
+                        rows.append(ratio(runsOf(column, event), peer.system().title, runsOf(peer, event)));
+                    }
+                }
+                event.baseline()
+                        .ifPresent(baseline ->
+                                rows.append(ratio(runsOf(column, event), baseline.title, runsOf(column, baseline))));
+            }
+        }
+        return rows.isEmpty()
+                ? ""
+                : "| event | cluster | divided by | ratio of the median pauses | lowest of a round | highest of a round |\n"
+                        + "| --- | --- | --- | ---: | ---: | ---: |\n" + rows + "\n";
+    }
+
+    private List<Run> runsOf(Column column, ComparedEvent event) {
+        return runs.stream()
+                .filter(run -> run.column.equals(column) && run.event == event)
+                .toList();
+    }
+
+    /** Counts only the rounds that both sides have completed. */
+    private static String ratio(List<Run> dividends, String divisor, List<Run> divisors) {
+        List<Run> ours = inRoundsOf(divisors, dividends);
+        List<Run> theirs = inRoundsOf(dividends, divisors);
+        if (ours.isEmpty()) {
+            return "";
+        }
+        DoubleSummaryStatistics rounds = new DoubleSummaryStatistics();
+        for (int i = 0; i < ours.size(); i++) {
+            rounds.accept((double) ours.get(i).disruption.pauseMs()
+                    / (double) theirs.get(i).disruption.pauseMs());
+        }
+        return String.format(
+                Locale.ROOT,
+                "| %s | %s | %s | %.2f | %.2f | %.2f |\n",
+                ours.getFirst().event.title,
+                ours.getFirst().column.title(),
+                divisor,
+                medianOf(values(ours, Disruption::pauseMs)) / medianOf(values(theirs, Disruption::pauseMs)),
+                rounds.getMin(),
+                rounds.getMax());
+    }
+
+    private static List<Run> inRoundsOf(List<Run> others, List<Run> own) {
+        return own.stream()
+                .filter(run -> others.stream().anyMatch(other -> other.round == run.round))
+                .toList();
+    }
+
+    private List<String> medianSteps(List<Run> row) {
+        Run first = row.getFirst();
+        return Stream.of(PauseStep.values())
+                .map(wanted -> steps.stream()
+                        .filter(step ->
+                                step.column.equals(first.column) && step.event == first.event && step.step == wanted)
+                        .mapToLong(Step::ms)
+                        .toArray())
+                .map(ms -> ms.length == 0 ? "–" : Long.toString(Math.round(medianOf(LongStream.of(ms)))))
+                .toList();
     }
 
     /** A {@code >} marks a recovery time that a run without a recovery makes a lower bound. */
@@ -146,8 +232,11 @@ final class DisruptionTable {
                 .mapToDouble(Figure::value)
                 .sorted()
                 .toArray();
-        return sorted.length == 0
-                ? "not run"
+        if (sorted.length == 0) {
+            return "not run";
+        }
+        return Double.isNaN(median(sorted))
+                ? "unknown"
                 : String.format(Locale.ROOT, sorted[0] < 100 ? "%.2f" : "%.0f", median(sorted));
     }
 }

@@ -4,7 +4,6 @@ import io.mqcontroller.benchmark.datapath.BrokerAdmin;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.NameServer;
 import io.mqcontroller.it.cluster.TestCluster;
-import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Folders;
 import io.mqcontroller.it.process.Placement;
@@ -99,15 +98,15 @@ final class DledgerGroup implements ReplicaGroup {
     }
 
     @Override
-    public Optional<GroupView> view() {
-        return Optional.empty();
-    }
-
-    @Override
     public void prepare() {
         Polling.until("the name server is ready", nameServer::isReady);
         brokers.forEach(Broker::start);
         awaitHealthy();
+    }
+
+    @Override
+    public Broker awaitMaster() {
+        return awaitLeaderAmong(brokers.stream().filter(Broker::isRunning).toList());
     }
 
     @Override

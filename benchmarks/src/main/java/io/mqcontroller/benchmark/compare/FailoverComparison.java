@@ -1,67 +1,61 @@
 package io.mqcontroller.benchmark.compare;
 
-import io.mqcontroller.aged.AgedStore;
-import io.mqcontroller.it.application.ReferenceCluster;
-import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.cluster.TestCluster;
-import io.mqcontroller.it.controller.ControllerKind;
 import io.mqcontroller.it.fault.Network;
 import io.mqcontroller.it.history.Send;
-import io.mqcontroller.it.load.Load;
-import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Placement;
-import io.mqcontroller.it.process.ProcessLogs;
 import io.mqcontroller.it.process.Product;
 import io.mqcontroller.it.recovery.RecoveryMeter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Runs {@code benchmarks/failover compare}: starts one cluster per system and size, measures the events, and prints the tables. */
+/** Runs {@code benchmarks/failover compare}: starts a cluster of each system, lets them take turns at the events, and prints the tables. */
 @Command(
         name = "benchmarks/failover compare",
-        footer = "%nFor other clients, see: benchmarks/failover --application --help, or --grpc --help",
+        footer =
+                "%nFor other measurements, see: benchmarks/failover --soak --help, --application --help, or --grpc --help",
         sortOptions = false,
         usageHelpAutoWidth = true,
         description =
-                "Measures the pause, the recovery time and the failed sends of a default producer, and a consumer's delay, on three replicas with"
-                        + " conf/broker-safe.conf. Prints each run, and Markdown tables at the end, also when interrupted."
-                        + " Values in lists are separated by commas.")
+                "Measures a producer's pause with its steps, the recovery time, the failed sends and a consumer's delay, on three"
+                        + " replicas with conf/broker-safe.conf. The systems run together, and take turns. Prints each run, and"
+                        + " Markdown tables at the end, also when interrupted. Values in lists are separated by commas.")
 public final class FailoverComparison implements Callable<Integer> {
-    /** Gives RocketMQ the agent's timeouts, and lets a new master write alone, because its slaves join late or never. */
-    private static final Map<String, String> APACHES_BEST = Map.of(
-            "minInSyncReplicas", "1",
-            "brokerHeartbeatInterval", "500",
-            "controllerHeartBeatTimeoutMills", "2000",
-            "haSendHeartbeatInterval", "500",
-            "haMaxTimeSlaveNotCatchup", "2000",
-            "checkSyncStateSetPeriod", "500",
-            "syncBrokerMetadataPeriod", "1000");
-
     @Option(
             names = "--systems",
             split = ",",
             paramLabel = "SYSTEM",
-            description = "Of ${COMPLETION-CANDIDATES}; all but unmodified by default.")
-    private List<ComparedSystem> systems = List.of(ComparedSystem.OURS, ComparedSystem.APACHE, ComparedSystem.DLEDGER);
+            description = "Of ${COMPLETION-CANDIDATES}; ours and apache by default, or ours and beside with --beside.")
+    private List<ComparedSystem> chosenSystems = List.of();
+
+    @Option(
+            names = "--beside",
+            paramLabel = "DIRECTORY",
+            description = "The build of the system beside: a release's unpacked archive, or a checkout that was built.")
+    private @Nullable Path beside;
 
     @Option(
             names = "--events",
             split = ",",
             paramLabel = "EVENT",
             description =
-                    "Of ${COMPLETION-CANDIDATES}; by default those from slave-hangs to master-hangs. Partitions and lost machines need root.")
+                    "Of ${COMPLETION-CANDIDATES}; by default those from slave-hangs to master-hangs. Partitions and lost"
+                            + " machines need root, and large-master-killed needs 20 GB of memory for each system.")
     private List<ComparedEvent> events =
             List.copyOf(EnumSet.range(ComparedEvent.SLAVE_HANGS, ComparedEvent.MASTER_HANGS));
 
@@ -76,70 +70,17 @@ public final class FailoverComparison implements Callable<Integer> {
     @Option(names = "--clients", description = "The clients of the crowd, in place of the size's own number.")
     private @Nullable Integer crowdSize;
 
-    @Option(
-            names = "--rate",
-            split = ",",
-            paramLabel = "RATE",
-            description = "Sends a second of the default producer; 20 by default.")
-    private List<Integer> rates = List.of(20);
+    @Mixin
+    private ClusterOptions cluster = new ClusterOptions();
 
-    @Option(
-            names = "--jvm",
-            paramLabel = "OPTIONS",
-            description =
-                    "The JVM options of brokers in controller mode, in place of the launcher's heap and collector.")
-    private @Nullable String jvmOptions;
+    @Mixin
+    private ClientOptions clients = new ClientOptions();
 
-    @Option(
-            names = "--client-release",
-            split = ",",
-            paramLabel = "RELEASE",
-            description = "Of RocketMQ's client, such as 4.9.7 or 5.3.3; the newest by default.")
-    private List<String> releases = List.of(Checkout.NEWEST_RELEASE);
-
-    @Option(
-            names = "--client-setting",
-            paramLabel = "NAME=VALUE",
-            description = "A property of the producer and the consumer, such as sendMsgTimeout; may be repeated."
-                    + " A name with a dot is a system property.")
-    private Map<String, String> clientSettings = Map.of();
-
-    @Option(names = "--callers", description = "The most synchronous sends in flight: ${DEFAULT-VALUE}.")
-    private int callers = RecoveryMeter.CALLERS;
-
-    @CommandLine.Mixin
+    @Mixin
     private RoundOptions rounds = new RoundOptions();
 
-    @Option(
-            names = "--product",
-            paramLabel = "DIRECTORY",
-            description = "Measures another release instead: its unpacked archive, or a checkout that was built.")
-    private @Nullable Path product;
-
-    @Option(names = "--idle", description = "Also measures the CPU and the memory of idle replicas.")
+    @Option(names = "--idle", description = "Also measures what replicas without clients use.")
     private boolean idle;
-
-    @Option(names = "--minutes", description = "No run begins later after a load's start: ${DEFAULT-VALUE}.")
-    private double minutes = 600;
-
-    @Option(
-            names = "--secured",
-            description = "Secures the clusters of our controllers with mqctl security init. The others stay open.")
-    private boolean secured;
-
-    @Option(
-            names = "--config",
-            paramLabel = "KEY=VALUE",
-            description = "A key of the brokers' configuration; may be repeated.")
-    private Map<String, String> configuration = Map.of();
-
-    @Option(
-            names = "--class-archives",
-            description = "Shortens the brokers' restarts with class-data archives, which are created once per build.")
-    private boolean classArchives;
-
-    @Option(names = "--logs", paramLabel = "DIRECTORY", description = "Keeps the logs of all processes there.")
-    private @Nullable Path logs;
 
     @Option(names = "--out", description = "A file for the tables: ${DEFAULT-VALUE}.")
     private Path out = Path.of("benchmarks/target/failover-compare.md");
@@ -151,7 +92,10 @@ public final class FailoverComparison implements Callable<Integer> {
     @SuppressWarnings("unused") // picocli's
     private boolean help;
 
-    private @Nullable ReplicaGroup running;
+    private final DisruptionTable table = new DisruptionTable();
+    private final Map<ComparedSystem, ReplicaGroup> running = new ConcurrentSkipListMap<>();
+    private volatile ComparedSize size = ComparedSize.NEW;
+    private volatile boolean passed = true;
     private volatile boolean exiting;
 
     private FailoverComparison() {}
@@ -160,206 +104,195 @@ public final class FailoverComparison implements Callable<Integer> {
         System.exit(new CommandLine(new FailoverComparison()).execute(args));
     }
 
-    /** The exit code: 1 if a system could not be measured, or lost an acknowledged message. */
+    /** The exit code: 1 if a system could not be measured, or if brokers with the agent lost an acknowledged message. */
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (rounds.runs < 1
-                || callers < 1
-                || rates.stream().anyMatch(rate -> rate < 1)
-                || minutes <= 0
-                || systems.isEmpty()
-                || events.isEmpty()) {
-            System.err.println(
-                    "nothing to measure: give --runs, --rate, --callers and --minutes above 0, and at least one system and event");
+        Optional<String> problem = findProblem();
+        if (problem.isPresent()) {
+            System.err.println(problem.get());
             return CommandLine.ExitCode.USAGE;
         }
-        boolean partitions = events.stream().anyMatch(ComparedEvent::isPartition);
-        if (losesMachines()
-                && (partitions
-                        || !EnumSet.of(ComparedSystem.OURS, ComparedSystem.UNMODIFIED)
-                                .containsAll(systems))) {
-            System.err.println(
-                    "a lost machine needs our controllers on the brokers' hosts: give --systems ours, and measure partitions separately");
-            return CommandLine.ExitCode.USAGE;
-        }
-        releases.forEach(Checkout::rocketMqJars);
+        List<RecoveryMeter.Clients> loads = clients.loads();
         Files.createDirectories(out.toAbsolutePath().getParent());
-        if (product != null) {
-            System.setProperty(Product.PROPERTY, product.toAbsolutePath().toString());
-        }
-        if (classArchives) {
-            StartupArchives.use();
-        }
-        DisruptionTable table = new DisruptionTable();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> finish(table)));
-        boolean passed = true;
-        try (Network network = partitions || losesMachines() ? Network.open() : null) {
-            for (ComparedSystem system : EnumSet.copyOf(systems)) {
-                for (ComparedSize size : EnumSet.copyOf(sizes)) {
-                    if (system != ComparedSystem.DLEDGER || size == ComparedSize.NEW) {
-                        passed &= measureLoads(system, size, network, table);
+        Runtime.getRuntime().addShutdownHook(new Thread(this::finish));
+        try (Network network = hasPartitions() || losesMachines() ? Network.open() : null) {
+            for (ComparedSize next : EnumSet.copyOf(sizes)) {
+                size = next;
+                for (RecoveryMeter.Clients load : loads) {
+                    if (!exiting) {
+                        measure(load, network);
                     }
                 }
+                closeAll();
             }
         }
         return passed ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
+    }
+
+    private Optional<String> findProblem() {
+        if (rounds.runs < 1 || rounds.minutes <= 0 || !clients.areValid() || events.isEmpty() || sizes.isEmpty()) {
+            return Optional.of(
+                    "nothing to measure: give --runs, --rate, --callers and --minutes above 0, and at least one event and size");
+        }
+        if (cluster.controllers < 1
+                || (cluster.controllers != 3 && events.stream().anyMatch(ComparedEvent::needsControllers))) {
+            return Optional.of("give --controllers above 0, and 3 for an event that involves them");
+        }
+        if (systems().contains(ComparedSystem.BESIDE) != (beside != null)) {
+            return Optional.of("the system beside and --beside DIRECTORY belong together: give both or neither");
+        }
+        if (beside != null && !Files.exists(beside.resolve("bin/mqbroker"))) {
+            return Optional.of(beside + " has no bin/mqbroker: give --beside a release's directory, or a checkout");
+        }
+        if (losesMachines() && hasPartitions()) {
+            return Optional.of(
+                    "a lost machine needs the controllers on the brokers' hosts: measure partitions separately");
+        }
+        if (hasLargeMaster()
+                && (systems().contains(ComparedSystem.DLEDGER) || !sizes.equals(List.of(ComparedSize.NEW)))) {
+            return Optional.of("large-master-killed writes a store of its own: leave out dledger and --sizes");
+        }
+        return Optional.empty();
+    }
+
+    private Set<ComparedSystem> systems() {
+        return chosenSystems.isEmpty()
+                ? EnumSet.of(ComparedSystem.OURS, beside == null ? ComparedSystem.APACHE : ComparedSystem.BESIDE)
+                : EnumSet.copyOf(chosenSystems);
+    }
+
+    private boolean hasPartitions() {
+        return events.stream().anyMatch(ComparedEvent::isPartition);
     }
 
     private boolean losesMachines() {
         return events.stream().anyMatch(ComparedEvent::losesMachine);
     }
 
-    private boolean measureLoads(
-            ComparedSystem system, ComparedSize size, @Nullable Network network, DisruptionTable table)
-            throws InterruptedException {
-        boolean passed = true;
-        for (String release : releases) {
-            for (int rate : rates) {
-                passed &= !exiting && attempt(new Column(system, size, rate, release), network, table);
-            }
-        }
-        closeGroup();
-        return passed;
+    private boolean hasLargeMaster() {
+        return events.contains(ComparedEvent.LARGE_MASTER_KILLED);
     }
 
-    /** After a failure, the next column gets a new cluster. */
-    private boolean attempt(Column column, @Nullable Network network, DisruptionTable table)
-            throws InterruptedException {
-        try {
-            return measure(column, network, table);
-        } catch (IOException | RuntimeException | AssertionError e) {
-            if (!exiting) {
-                e.printStackTrace();
-                table.remark(
-                        column,
-                        "incomplete and not verified: "
-                                + e.toString().lines().findFirst().orElse(""));
+    private void measure(RecoveryMeter.Clients load, @Nullable Network network) throws InterruptedException {
+        startMissingClusters(load, network);
+        List<Contender> contenders = new ArrayList<>();
+        running.forEach((system, group) -> {
+            Column column = column(system, load);
+            PauseLog pauseLog = new PauseLog(column, group, cluster.logs().map(logs -> logs.resolve("pauses")));
+            contenders.add(
+                    new Contender(column, group, load, new EventCauses(group, network), pauseLog, rounds, table));
+        });
+        EventRounds turns = new EventRounds(contenders, rounds, (contender, failure) -> {
+            contender.close();
+            giveUp(contender.column(), failure);
+            if (network != null) {
+                network.heal();
             }
-            closeGroup();
-            return false;
-        }
-    }
-
-    /** Returns whether every acknowledged message could be read afterwards. */
-    private boolean measure(Column column, @Nullable Network network, DisruptionTable table)
-            throws IOException, InterruptedException {
-        long endNanos = System.nanoTime() + (long) (minutes * 60e9);
-        ReplicaGroup group = runningGroup(column, network);
-        RecoveryMeter.Clients application =
-                new RecoveryMeter.Clients(column.client(), column.rate(), callers, clientSettings);
-        group.onLoad(column.toString());
-        boolean complete;
-        try (RecoveryMeter load = new RecoveryMeter(group.driver(), column.toString(), group.brokers(), application)) {
-            int clients = Objects.requireNonNullElse(crowdSize, column.size().clients);
-            try (Load crowd = clients <= 0 ? null : Load.startCrowd(group.driver(), group.brokers(), clients)) {
-                new EventRounds(column, group, load, crowd, network, rounds, table)
-                        .run(EnumSet.copyOf(events), endNanos);
-            }
-            complete = verify(column, load, table);
-        }
+        });
+        turns.concurrently(contender -> contender.open(Objects.requireNonNullElse(crowdSize, size.clients)));
+        turns.run(EnumSet.copyOf(events));
+        turns.concurrently(contender -> verify(contender, load));
         if (idle) {
-            IdleUsage usage = IdleUsage.measure(group.brokers());
-            table.addFigure(column, "idle CPU of a replica, % of a core", usage.percentOfCore());
-            table.addFigure(column, "idle memory of a replica, MiB", usage.memoryMegabytes());
+            turns.concurrently(contender -> contender.restoreFor(ComparedEvent.PRODUCER_STARTS));
+            turns.inTurn(contender -> ReplicaUsage.measure(
+                    contender.group(), "idle", (row, value) -> table.addFigure(contender.column(), row, value)));
         }
-        return complete;
     }
 
-    private ReplicaGroup runningGroup(Column column, @Nullable Network network) {
-        synchronized (this) {
-            if (running != null) {
-                return running;
+    private Column column(ComparedSystem system, RecoveryMeter.Clients load) {
+        return new Column(system, size, load.rate(), load.release());
+    }
+
+    /** A cluster serves all loads of its size, unless it fails. */
+    private void startMissingClusters(RecoveryMeter.Clients load, @Nullable Network network)
+            throws InterruptedException {
+        List<Thread> starts = systems().stream()
+                .filter(system -> !running.containsKey(system))
+                .filter(system -> system != ComparedSystem.DLEDGER || size == ComparedSize.NEW)
+                .map(system -> Thread.ofPlatform()
+                        .uncaughtExceptionHandler((_, failure) -> giveUp(column(system, load), failure))
+                        .start(() -> {
+                            ReplicaGroup group = start(system, placement(system, network));
+                            running.put(system, group);
+                            group.prepare();
+                            Contender.print(system + " runs in " + group.folder());
+                        }))
+                .toList();
+        for (Thread start : starts) {
+            start.join();
+        }
+    }
+
+    /** Each system has hosts of its own. */
+    private Placement placement(ComparedSystem system, @Nullable Network network) {
+        if (network == null) {
+            return Placement.LOCAL;
+        }
+        return process -> network.host(system + "-" + (losesMachines() ? LostMachine.machineOf(process) : process));
+    }
+
+    private ReplicaGroup start(ComparedSystem system, Placement placement) {
+        if (system == ComparedSystem.DLEDGER) {
+            return cluster.dledger(placement);
+        }
+        TestCluster.Builder builder = cluster.builder(system).placement(placement);
+        if (hasLargeMaster()) {
+            LargeMaster.configure(builder);
+        }
+        Product product =
+                system == ComparedSystem.BESIDE ? new Product(Objects.requireNonNull(beside)) : Product.underTest();
+        return cluster.start(builder, product, prepared -> {
+            if (losesMachines()) {
+                prepared.addNameServerBesideEachBroker();
             }
-        }
-        if (logs != null) {
-            ProcessLogs.collectInto(logs.resolve(column.system() + "-" + column.size()));
-        }
-        Placement placement = Placement.LOCAL;
-        if (network != null) {
-            // The previous system may have failed during a partition.
-            network.heal();
-            placement = losesMachines() ? network.threeMachines() : network.hostForEach();
-        }
-        ReplicaGroup group = start(column, placement);
-        synchronized (this) {
-            running = group;
-        }
-        System.out.println(column + " runs in " + group.folder());
-        group.prepare();
-        return group;
+            if (hasLargeMaster()) {
+                LargeMaster.writeStores(prepared.servers());
+            }
+            size.store(System.currentTimeMillis())
+                    .ifPresent(aged -> prepared.servers().brokers().forEach(broker -> broker.beginWith(aged)));
+        });
     }
 
-    private boolean verify(Column column, RecoveryMeter load, DisruptionTable table) {
-        List<Send> lost = load.finishAndFindLost();
-        lost.forEach(send -> System.out.println("acknowledged and gone: " + send));
-        int acknowledged = load.acknowledged().size();
+    /** Unmodified brokers are known to lose messages, which is a result and no failure of the benchmark. */
+    private void verify(Contender contender, RecoveryMeter.Clients load) {
+        Column column = contender.column();
+        List<Send> lost = contender.finishAndFindLost();
+        lost.forEach(send -> System.out.println(column + " acknowledged and lost: " + send));
         table.remark(
                 column,
-                lost.size() + " of " + acknowledged + " acknowledged messages lost"
-                        + (isSecured(column) ? "; secured" : "")
-                        + (rounds.secondPromotions ? "; second promotions" : "")
-                        + (clientSettings.isEmpty() ? "" : "; clients with " + clientSettings)
-                        + (configuration.isEmpty() ? "" : "; with " + configuration));
-        return lost.isEmpty();
-    }
-
-    private ReplicaGroup start(Column column, Placement placement) {
-        TestCluster.Builder builder = ReferenceCluster.recommended()
-                .explicitDurability(2)
-                .emptyStores()
-                .launcherJvms()
-                .placement(placement);
-        Optional.ofNullable(jvmOptions).ifPresent(builder::brokerJvm);
-        Map<String, String> keys = new HashMap<>(configuration);
-        keys.putIfAbsent("mappedFileSizeCommitLog", Integer.toString(AgedStore.LOG_FILE_BYTES));
-        if (column.system() != ComparedSystem.OURS) {
-            // An unmodified broker keeps a core busy until this first flush, which would disturb the next run.
-            keys.putIfAbsent("transactionMetricFlushInterval", "500");
-        }
-        if (column.system() == ComparedSystem.APACHE) {
-            APACHES_BEST.forEach(keys::putIfAbsent);
-        }
-        keys.forEach(builder::brokerKey);
-        return switch (column.system()) {
-            // Each run stands for an isolated fault, not for a flapping group.
-            case OURS -> startControlled(builder.controllerKey("flappingBackoffMaxSeconds", "0"), column);
-            case UNMODIFIED ->
-                startControlled(
-                        builder.controllerKey("flappingBackoffMaxSeconds", "0").agents(0), column);
-            case APACHE ->
-                startControlled(
-                        builder.kind(ControllerKind.APACHE_DLEDGER)
-                                .controllerKey("scanNotActiveBrokerInterval", "500")
-                                .agents(0),
-                        column);
-            case DLEDGER -> new DledgerGroup(placement, keys);
-        };
-    }
-
-    private ReplicaGroup startControlled(TestCluster.Builder builder, Column column) {
-        Optional<AgedStore> store = column.size().store(System.currentTimeMillis());
-        return new ControllerModeGroup(ReferenceCluster.start(builder, isSecured(column), cluster -> {
-            List<Broker> brokers = cluster.servers().brokers();
-            if (losesMachines()) {
-                cluster.addNameServerBesideEachBroker();
-            }
-            store.ifPresent(aged -> brokers.forEach(broker -> broker.beginWith(aged)));
-            cluster.servers().heal();
-        }));
-    }
-
-    private boolean isSecured(Column column) {
-        return secured && (column.system() == ComparedSystem.OURS || column.system() == ComparedSystem.UNMODIFIED);
-    }
-
-    private synchronized void closeGroup() {
-        if (running != null) {
-            running.close();
-            running = null;
+                lost.size() + " of " + contender.acknowledged() + " acknowledged messages lost"
+                        + cluster.describe(column.system())
+                        + (load.settings().isEmpty() ? "" : "; clients with " + load.settings()));
+        if (!lost.isEmpty() && column.system().hasAgents()) {
+            passed = false;
         }
     }
 
-    private void finish(DisruptionTable table) {
+    /** The other systems continue, and the next load gets a new cluster. */
+    private void giveUp(Column column, Throwable failure) {
+        passed = false;
+        if (!exiting) {
+            failure.printStackTrace();
+            table.remark(
+                    column,
+                    "incomplete and not verified: "
+                            + failure.toString().lines().findFirst().orElse(""));
+        }
+        close(column.system());
+    }
+
+    private synchronized void close(ComparedSystem system) {
+        ReplicaGroup group = running.remove(system);
+        if (group != null) {
+            cluster.close(group, system + "-" + size);
+        }
+    }
+
+    private void closeAll() {
+        systems().forEach(this::close);
+    }
+
+    private void finish() {
         exiting = true;
         System.out.print("\n" + table.markdown());
         try {
@@ -367,6 +300,6 @@ public final class FailoverComparison implements Callable<Integer> {
         } catch (IOException e) {
             System.err.println("cannot write the tables: " + e);
         }
-        closeGroup();
+        closeAll();
     }
 }

@@ -51,9 +51,7 @@ final class PageCache {
             }
         }
         // Dirty pages would stay.
-        int store = LIBC.open(broker.store().toString(), O_RDONLY);
-        LIBC.syncfs(store);
-        LIBC.close(store);
+        sync(broker);
         if (broker.isRunning()) {
             // RocketMQ creates the next file in advance.
             Path current = files.remove(files.size() - 1);
@@ -64,6 +62,13 @@ final class PageCache {
                     broker.process().pid(), files.stream().map(Path::toString).collect(Collectors.toSet()));
         }
         files.forEach(PageCache::evictFile);
+    }
+
+    /** Writes the dirty pages of the store's file system back. */
+    static void sync(Broker broker) {
+        int store = LIBC.open(broker.store().toString(), O_RDONLY);
+        LIBC.syncfs(store);
+        LIBC.close(store);
     }
 
     private static boolean isUnwritten(Path logFile) throws IOException {

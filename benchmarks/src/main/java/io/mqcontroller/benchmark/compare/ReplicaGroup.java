@@ -3,9 +3,10 @@ package io.mqcontroller.benchmark.compare;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.client.DriverLauncher;
 import io.mqcontroller.it.controller.ControllerCluster;
-import io.mqcontroller.it.controller.GroupView;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -21,9 +22,6 @@ interface ReplicaGroup extends AutoCloseable {
     /** The JVM options with which a client may create, write and read a topic. */
     List<String> clientOptions();
 
-    /** Empty without controllers, and while they have no leader. */
-    Optional<GroupView> view();
-
     default Optional<ControllerCluster> controllers() {
         return Optional.empty();
     }
@@ -37,6 +35,9 @@ interface ReplicaGroup extends AutoCloseable {
 
     /** Names the topic that receives messages from now on. Without controllers, only its queues show that slaves replicate. */
     default void onLoad(String topic) {}
+
+    /** Waits until the group has a master, whatever its slaves do. */
+    Broker awaitMaster();
 
     /** Waits until both slaves replicate, and returns the master. */
     Broker awaitHealthy();
@@ -52,8 +53,23 @@ interface ReplicaGroup extends AutoCloseable {
         return OptionalLong.empty();
     }
 
-    /** Moves the controllers' leader to this broker's host, or away from it. */
-    default void placeLeader(Broker broker, boolean onItsHost) {}
+    /** The CPU time so far of the running servers and clients, whose working directories are in the folder. */
+    default Duration cpuTime() {
+        return ProcessHandle.current()
+                .descendants()
+                .filter(this::runsInFolder)
+                .flatMap(process -> process.info().totalCpuDuration().stream())
+                .reduce(Duration.ZERO, Duration::plus);
+    }
+
+    private boolean runsInFolder(ProcessHandle process) {
+        try {
+            return Files.readSymbolicLink(Path.of("/proc/" + process.pid() + "/cwd"))
+                    .startsWith(folder());
+        } catch (IOException processHasExited) {
+            return false;
+        }
+    }
 
     default List<Broker> allBut(Broker broker) {
         return brokers().stream().filter(other -> other != broker).toList();

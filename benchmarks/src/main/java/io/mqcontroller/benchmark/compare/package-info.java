@@ -1,4 +1,4 @@
-/** Compares what a default producer sees of faults in three replicas: with the agent, with Apache's controller, and in DLedger mode. */
+/** Compares what a producer sees of faults in three replicas: with the agent, with Apache's controller, and in DLedger mode. */
 @NullMarked
 package io.mqcontroller.benchmark.compare;
 

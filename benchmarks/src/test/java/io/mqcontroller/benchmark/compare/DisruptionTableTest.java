@@ -1,6 +1,7 @@
 package io.mqcontroller.benchmark.compare;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.recovery.CpuUsage;
 import io.mqcontroller.it.recovery.Disruption;
@@ -42,11 +43,46 @@ class DisruptionTableTest {
                 """, table.markdown());
     }
 
+    @Test
+    void dividesOurPausesByThoseOfTheSameRoundsAndLoad() {
+        Column ours = new Column(ComparedSystem.OURS, ComparedSize.NEW, 20, "5.5.1");
+        DisruptionTable table = new DisruptionTable();
+        addRounds(table, ours, ComparedEvent.MASTER_KILLED, 100, 300, 9_000);
+        addRounds(table, APACHE, ComparedEvent.MASTER_KILLED, 400, 600);
+        addRounds(
+                table,
+                new Column(ComparedSystem.APACHE, ComparedSize.NEW, 300, "5.5.1"),
+                ComparedEvent.MASTER_KILLED,
+                1);
+        addRounds(table, ours, ComparedEvent.NEW_SUCCESSOR, 150);
+        table.addStep(ours, ComparedEvent.MASTER_KILLED, PauseStep.ELECTION, 10);
+        table.addStep(ours, ComparedEvent.MASTER_KILLED, PauseStep.ELECTION, 20);
+        table.addFigure(ours, "system calls/s", Double.NaN);
+
+        String markdown = table.markdown();
+        assertTrue(markdown.contains("""
+                | --- | --- | --- | ---: | ---: | ---: |
+                | the master is killed | %1$s | Apache's controller | 0.40 | 0.25 | 0.50 |
+                | the master is killed, and its successor is new | %1$s | the master is killed | 1.50 | 1.50 | 1.50 |
+
+                """.formatted(ours.title())), markdown);
+        assertTrue(markdown.contains(ours.title() + " | 3 | – | 15 | – | – | – |"), markdown);
+        assertTrue(markdown.contains("| system calls/s | unknown | not run |"), markdown);
+    }
+
+    private static void addRounds(DisruptionTable table, Column column, ComparedEvent event, long... pausesMs) {
+        for (int round = 0; round < pausesMs.length; round++) {
+            DisruptionTable.Run run = run(column, event, true, pausesMs[round], Map.of());
+            table.add(new DisruptionTable.Run(column, event, round, run.before(), run.disruption()));
+        }
+    }
+
     private static DisruptionTable.Run run(
             Column column, ComparedEvent event, boolean recovered, long pauseMs, Map<String, Long> failures) {
         return new DisruptionTable.Run(
                 column,
                 event,
+                0,
                 new CpuUsage(60, 5),
                 new Disruption(recovered, pauseMs, recovered ? 1_500 : 60_000, 1_200, failures, 5, 2, 1, 0, 30));
     }

@@ -69,7 +69,11 @@ final class SecurityFiles {
         if (init.exitCode() != 0) {
             throw new IllegalStateException("mqctl security init failed: " + init);
         }
-        files.secureControllers(controllers.nodes());
+        if (controllers.kind().isOurs()) {
+            files.secureControllers(controllers.nodes());
+        } else {
+            files.secureApacheControllers(controllers);
+        }
         files.secureBrokers(cluster, brokerTemplate);
         files.secure(cluster.nameServer(), cluster);
         return files;
@@ -115,6 +119,15 @@ final class SecurityFiles {
             CONTROLLER_LOCATIONS.forEach(keys::remove);
             node.secure(keys, sockets);
         }
+    }
+
+    /** They get TLS, but have no authentication. RocketMQ checks no host names, so one certificate serves all. */
+    private void secureApacheControllers(ControllerCluster controllers) {
+        controllers.withJvmOptions(
+                NameServer.LAUNCHER_JVM + " -Dtls.enable=true -Dtls.server.mode=enforcing -Dtls.config.file="
+                        + directory.resolve("controller-n0/tls.properties"));
+        SSLSocketFactory sockets = operatorSockets();
+        controllers.nodes().forEach(node -> node.secure(Map.of(), sockets));
     }
 
     private void secureBrokers(TestCluster cluster, Path template) {

@@ -38,6 +38,9 @@ final class DisruptionTracker {
 
     private long disturbedUntilMs;
 
+    /** The start of the newest acknowledged send. */
+    private long acknowledgedFromMs;
+
     DisruptionTracker(History history) {
         this.history = history;
     }
@@ -64,6 +67,9 @@ final class DisruptionTracker {
         if (!send.isAcknowledged() || send.endMs() - send.startMs() > SLOW_MS) {
             disturbedUntilMs = Math.max(disturbedUntilMs, send.endMs());
         }
+        if (send.isAcknowledged()) {
+            acknowledgedFromMs = Math.max(acknowledgedFromMs, send.startMs());
+        }
         if (send.isAcknowledged() && !receivedMs.containsKey(send.key())) {
             undeliveredSinceMs.put(send.key(), send.endMs());
         }
@@ -76,6 +82,20 @@ final class DisruptionTracker {
     /** For how long after this time all sends have been acknowledged promptly, with no older send still in flight. */
     long steadyMs(long sinceMs) {
         return completeUntilMs - Math.max(sinceMs, disturbedUntilMs);
+    }
+
+    boolean isAcknowledgedSince(long sinceMs) {
+        return acknowledgedFromMs >= sinceMs;
+    }
+
+    /** The last acknowledgement before the first gap from the event on that is at least this long. */
+    long beginOfGapMs(long eventMs, long lengthMs) {
+        long[] acks = acknowledgementsMs(eventMs, Long.MAX_VALUE);
+        return IntStream.range(1, acks.length)
+                .filter(i -> acks[i] - acks[i - 1] >= lengthMs)
+                .mapToLong(i -> acks[i - 1])
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Whether the consumer has all messages that were acknowledged in this period. */

@@ -58,11 +58,25 @@ public final class RecoveryMeter implements AutoCloseable {
     /** Returns whether the application has an undisturbed second, now or within 15 s. */
     public boolean isSteady() {
         long nowMs = System.currentTimeMillis();
-        return load != null && load.process().isRunning() && awaitSteady(nowMs - 1_000, 1, nowMs + 15_000);
+        return isRunning() && awaitSteady(nowMs - 1_000, 1, nowMs + 15_000);
+    }
+
+    public boolean isRunning() {
+        return load != null && load.process().isRunning();
+    }
+
+    /** Lowers the rate to one send a second until {@link #ensureSteady}. The clients keep their connections and their compiled code. */
+    public void rest() {
+        if (isRunning()) {
+            load().process().input("RATE 1");
+        }
     }
 
     /** Starts a new application unless the present one is steady, so that an overload does not carry over to the next event. */
     public void ensureSteady() {
+        if (isRunning()) {
+            load().process().input("RATE " + clients.rate());
+        }
         if (isSteady()) {
             return;
         }
@@ -152,6 +166,22 @@ public final class RecoveryMeter implements AutoCloseable {
         boolean recovered = awaitSteady(System.currentTimeMillis(), 1, deadlineMs + 2_000);
         awaitDelivery(eventMs, deadlineMs);
         return recovered;
+    }
+
+    /** Waits, at most for the limit, until a send that began after this time is acknowledged. It only reads the clients' output. */
+    public void awaitAcknowledgement(long sinceMs, Duration limit) {
+        poll(sinceMs + limit.toMillis(), () -> tracker().isAcknowledgedSince(sinceMs));
+    }
+
+    /** Waits, at most for the limit, until the consumer has the messages of the last second. */
+    public void awaitDelivery(Duration limit) {
+        long nowMs = System.currentTimeMillis();
+        awaitDelivery(nowMs - 1_000, nowMs + limit.toMillis());
+    }
+
+    /** The time of the last acknowledgement before the pause of this disruption. */
+    public long pauseBeginMs(long eventMs, Disruption seen) {
+        return tracker().beginOfGapMs(eventMs, seen.pauseMs());
     }
 
     /** @param others the sends of other clients, whose failures count too */

@@ -28,6 +28,7 @@ final class ClusterOptions {
             "controllerHeartBeatTimeoutMills", "2000",
             "haSendHeartbeatInterval", "500",
             "haMaxTimeSlaveNotCatchup", "2000",
+            "haHousekeepingInterval", "2000",
             "checkSyncStateSetPeriod", "500",
             "syncBrokerMetadataPeriod", "1000",
             "authenticationWhitelist", Integer.toString(RequestCode.NOTIFY_BROKER_ROLE_CHANGED),

@@ -27,16 +27,26 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @NullMarked
 class PublishedFiguresTest {
-    private static final String LOST_MACHINE = "the master's machine is lost with the leader";
-    private static final List<String> EVENTS =
-            List.of("a slave hangs", "switchover", "the master is killed", "the master hangs", LOST_MACHINE);
+    private static final String OURS = "mqcontroller with the agent";
+    private static final String ROCKETMQ = "Apache's controller";
+    private static final String KILL = "the master is killed";
+    private static final String RATIO = "ratio of the median pauses";
+    private static final List<String> EVENTS = List.of(
+            "a slave hangs",
+            "switchover",
+            KILL,
+            "the master hangs",
+            "the master's machine is lost",
+            "the master's machine is lost with the leader");
+    private static final List<String> HARDER_CASES =
+            List.of(KILL + ", and its successor is new", "a large master is killed");
     private static final List<String> STEPS =
             List.of("all-ack", "three-replicas", "recommended", "tls", "acl", "secured");
     private static final String CORE_SHARE = "CPU, % of a core";
     private static final String NOT_MEASURED = "–";
 
-    private final List<Map<String, String>> ours = read("pauses", "lost-machine");
-    private final List<Map<String, String>> rocketMq = read("rocketmq", "rocketmq-slave");
+    private final List<Map<String, String>> pauses = read("pauses", "lost-machine", "rocketmq", "rocketmq-slave");
+    private final List<Map<String, String>> harderCases = read("harder-cases");
     private final List<Map<String, String>> steps = read("steps");
     private final List<Map<String, String>> agent = read("agent");
 
@@ -47,21 +57,26 @@ class PublishedFiguresTest {
     void aReadmeHasTheMedianPauses(String page) throws IOException {
         check(
                 page,
-                EVENTS.stream()
-                        .map(event -> Stream.concat(
-                                        ofEvent(ours, event, "median pause", "failed sends"),
-                                        ofRocketMq(event, "median pause", "failed sends"))
-                                .toList()));
+                measured(EVENTS, pauses)
+                        .map(event -> cells(
+                                ofEvent(pauses, OURS, event, "median pause", "failed sends"),
+                                ofEvent(pauses, ROCKETMQ, event, "median pause", "failed sends"),
+                                find(of(OURS, pauses), Map.of("event", event), RATIO).stream())));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"docs/performance.md", "docs/zh-CN/performance.md"})
     void thePerformancePageHasThePausesAndTheCosts(String page) throws IOException {
-        Stream<List<String>> pauses = EVENTS.stream()
-                .map(event -> Stream.concat(
-                                ofEvent(ours, event, "median pause", "worst pause", "worst delay", "failed sends"),
-                                ofRocketMq(event, "median pause", "worst delay", "failed sends"))
-                        .toList());
+        Stream<List<String>> events = measured(EVENTS, pauses)
+                .map(event -> cells(
+                        ofEvent(pauses, OURS, event, "median pause", "worst pause", "worst delay", "failed sends"),
+                        ofEvent(pauses, ROCKETMQ, event, "median pause", "worst delay", "failed sends"),
+                        ratioWithSpread(pauses, event)));
+        Stream<List<String>> harder = measured(HARDER_CASES, harderCases)
+                .map(event -> cells(
+                        ofEvent(harderCases, OURS, event, "median pause", "failed sends"),
+                        ofEvent(harderCases, OURS, KILL, "median pause"),
+                        ratioWithSpread(harderCases, event)));
         Stream<List<String>> costs = STEPS.stream()
                 .map(row -> Stream.of("messages/s", "p50 ms", "CPU µs/message")
                         .map(metric -> ofRow(steps, row, metric, "agent"))
@@ -70,7 +85,7 @@ class PublishedFiguresTest {
                 List.of(ratio("secured", "messages/s"), ratio("secured", "CPU µs/message"), ratio("secured", "p99 ms")),
                 List.of(NOT_MEASURED, ratio("secured-300", CORE_SHARE), ratio("secured-300", "p99 ms")),
                 List.of(NOT_MEASURED, ratio("idle", CORE_SHARE), NOT_MEASURED));
-        check(page, Stream.of(pauses, costs, ratios).flatMap(table -> table));
+        check(page, Stream.of(events, harder, costs, ratios).flatMap(table -> table));
     }
 
     /** @param figures the cells after the first, for each row of the tables whose second column is right-aligned */
@@ -92,22 +107,40 @@ class PublishedFiguresTest {
                 expected, Files.readAllLines(file), "run this test with -Drewrite to bring " + page + " up to date");
     }
 
-    /** The benchmark does not measure a lost machine with RocketMQ's controller. */
-    private Stream<String> ofRocketMq(String event, String... columns) {
-        return event.equals(LOST_MACHINE)
-                ? Stream.of(columns).map(column -> NOT_MEASURED)
-                : ofEvent(rocketMq, event, columns);
+    private static Stream<String> measured(List<String> events, List<Map<String, String>> result) {
+        return events.stream()
+                .filter(event -> find(result, Map.of("event", event), "runs").isPresent());
     }
 
-    private static Stream<String> ofEvent(List<Map<String, String>> result, String event, String... columns) {
+    private static List<String> cells(Stream<String> ours, Stream<String> theirs, Stream<String> ratio) {
+        return Stream.of(ours, theirs, ratio).flatMap(part -> part).toList();
+    }
+
+    private static List<Map<String, String>> of(String system, List<Map<String, String>> result) {
+        return result.stream()
+                .filter(row -> row.getOrDefault("cluster", "").startsWith(system + ","))
+                .toList();
+    }
+
+    /** Only systems that took turns have a ratio, and only their times deserve a second decimal. */
+    private static Stream<String> ofEvent(
+            List<Map<String, String>> result, String system, String event, String... columns) {
+        int decimals = find(result, Map.of(), RATIO).isPresent() ? 2 : 1;
         return Stream.of(columns)
-                .map(column -> find(result, Map.of("event", event), column)
+                .map(column -> find(of(system, result), Map.of("event", event), column)
                         .map(cell -> cell.contains(".")
                                 ? new BigDecimal(cell)
-                                        .setScale(1, RoundingMode.HALF_UP)
+                                        .setScale(decimals, RoundingMode.HALF_UP)
                                         .toString()
                                 : cell)
-                        .orElseThrow(() -> new AssertionError("the results have no " + column + " of " + event)));
+                        .orElse(NOT_MEASURED));
+    }
+
+    private static Stream<String> ratioWithSpread(List<Map<String, String>> result, String event) {
+        return of(OURS, result).stream()
+                .filter(row -> event.equals(row.get("event")) && row.containsKey(RATIO))
+                .map(row -> row.get(RATIO) + " (" + row.get("lowest of a round") + "–" + row.get("highest of a round")
+                        + ")");
     }
 
     private String ratio(String row, String metric) {
@@ -131,7 +164,9 @@ class PublishedFiguresTest {
         List<String> blocks = new ArrayList<>();
         for (String name : names) {
             Path file = Checkout.root().resolve("benchmarks/results/" + name + ".md");
-            blocks.addAll(List.of(Files.readString(file).split("\n\n", -1)));
+            if (Files.exists(file)) {
+                blocks.addAll(List.of(Files.readString(file).split("\n\n", -1)));
+            }
         }
         List<Map<String, String>> rows = new ArrayList<>();
         for (String block : blocks) {

@@ -1,11 +1,8 @@
 package io.mqcontroller.agent.companion;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
+import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,8 +11,6 @@ import org.jspecify.annotations.NullMarked;
 /** Holds the client ports of a broker that has exited, for as long as its clients gain from that. One thread. */
 @NullMarked
 public final class ClientPorts implements AutoCloseable {
-    private static final int PREPARE_STEP_MS = 20;
-
     private final List<InetSocketAddress> addresses;
     private final List<InetSocketAddress> missing = new ArrayList<>();
     private Optional<PortForwarder> forwarder = Optional.empty();
@@ -24,25 +19,6 @@ public final class ClientPorts implements AutoCloseable {
     public ClientPorts(InetSocketAddress listenAddress) {
         addresses = addressesOf(listenAddress);
         missing.addAll(addresses);
-    }
-
-    /** Forwards one connection on the loopback interface. Loading that code after a kill would keep the ports closed for longer. */
-    public static void prepare() {
-        InetAddress loopback = InetAddress.getLoopbackAddress();
-        try (ClientPorts ports = new ClientPorts(new InetSocketAddress(loopback, 0));
-                ServerSocket target = new ServerSocket(0, 1, loopback);
-                Socket client = new Socket()) {
-            if (ports.take()) {
-                PortForwarder opened = ports.forwarder.orElseThrow();
-                client.connect(opened.address(), PREPARE_STEP_MS);
-                client.getOutputStream().write("any first request".getBytes(StandardCharsets.US_ASCII));
-                opened.work(PREPARE_STEP_MS);
-                ports.forwardTo(new InetSocketAddress(loopback, target.getLocalPort()));
-                opened.work(PREPARE_STEP_MS);
-            }
-        } catch (IOException noLoopback) {
-            // The first real connection is only slower then.
-        }
     }
 
     /** RocketMQ serves the clients with {@code vipChannelEnabled} two ports below {@code listenPort}. */
@@ -56,6 +32,11 @@ public final class ClientPorts implements AutoCloseable {
     public boolean take() {
         missing.removeIf(this::listensAt);
         return missing.isEmpty();
+    }
+
+    /** The first port that was taken. */
+    SocketAddress address() throws IOException {
+        return forwarder.orElseThrow(() -> new IOException("no port was free")).address();
     }
 
     private boolean listensAt(InetSocketAddress address) {

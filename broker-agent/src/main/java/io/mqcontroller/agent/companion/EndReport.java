@@ -1,9 +1,7 @@
 package io.mqcontroller.agent.companion;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.mqcontroller.agent.core.LostCall;
 import io.mqcontroller.agent.runtime.Clock;
-import io.mqcontroller.agent.runtime.ControllerAccess;
 import io.mqcontroller.agent.runtime.LostCallCodec;
 import io.mqcontroller.proto.controller.BrokerEndedRequest;
 import io.mqcontroller.proto.controller.ClientFrame;
@@ -12,11 +10,8 @@ import io.mqcontroller.proto.controller.GroupReply;
 import io.mqcontroller.proto.controller.GroupRequest;
 import io.mqcontroller.proto.controller.GroupView;
 import io.mqcontroller.proto.controller.LostCallsRequest;
-import io.mqcontroller.proto.controller.Redundancy;
 import io.mqcontroller.proto.controller.ReplicaView;
-import io.mqcontroller.proto.controller.ServerFrame;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Tells all controllers that the broker takes no writes any more, and learns from the leader who is master now. */
@@ -45,35 +40,6 @@ public final class EndReport implements AutoCloseable {
                 .setBrokerName(will.brokerName())
                 .build();
         requestId = controllers.register(this::onResponse);
-    }
-
-    /** Loads the classes that are needed in a hurry later. */
-    public static void prepare() {
-        LastWill nothing = new LastWill(
-                "",
-                "",
-                0,
-                0,
-                List.of(),
-                new LastWill.Login(false, Map.of(), Optional.empty()),
-                List.of(),
-                new LastWill.Port("", 0, "", 0),
-                List.of(),
-                false,
-                List.of());
-        EndReport unsent = new EndReport(nothing, new ControllerLinks(login -> ControllerAccess.PLAIN));
-        unsent.send(0);
-        ServerFrame answer = ServerFrame.newBuilder()
-                .setGroup(GroupReply.newBuilder()
-                        .setGroup(
-                                GroupView.newBuilder().setMasterEpoch(1).addReplicas(ReplicaView.getDefaultInstance()))
-                        .setRedundancy(Redundancy.newBuilder().addDispensable(1)))
-                .build();
-        try {
-            unsent.onResponse(ServerFrame.parseFrom(answer.toByteArray()).getGroup());
-        } catch (InvalidProtocolBufferException impossible) {
-            throw new AssertionError(impossible);
-        }
     }
 
     /** Asks for the group as it is. To be called again and again, like {@link #send}. */
@@ -166,7 +132,7 @@ public final class EndReport implements AutoCloseable {
         return assessed && !dispensable;
     }
 
-    private void onResponse(GroupReply reply) {
+    void onResponse(GroupReply reply) {
         take(reply);
         if (takeRepeat()) {
             send(downMs());

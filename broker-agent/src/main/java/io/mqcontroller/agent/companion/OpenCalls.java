@@ -82,20 +82,18 @@ public final class OpenCalls {
         }
     }
 
-    /** Returns the calls for which a client may still wait. Only for a table that no longer changes. */
+    /** Returns the calls for which a client may still wait. The result is exact only for a table that no longer changes. */
     public List<LostCall> lostAt(long nowMs) {
         Kind[] kinds = Kind.values();
         List<LostCall> calls = new ArrayList<>();
         for (int at = 0; at < BYTES; at += SLOT_BYTES) {
             long key = get(at + KEY);
-            long readAtMs = get(at + READ_AT_MS);
-            long kindAndNumber = get(at + KIND_AND_NUMBER);
-            Kind kind = kinds[(int) (kindAndNumber >> Integer.SIZE)];
-            if (key != FREE && key != BEING_WRITTEN && nowMs - readAtMs <= LostCall.MAX_AGE_MS) {
+            if (key != FREE && key != BEING_WRITTEN && nowMs - get(at + READ_AT_MS) <= LostCall.MAX_AGE_MS) {
+                long kindAndNumber = get(at + KIND_AND_NUMBER);
                 calls.add(new LostCall(
-                        kind,
+                        kinds[(int) (kindAndNumber >> Integer.SIZE)],
                         (int) kindAndNumber,
-                        nowMs - readAtMs,
+                        nowMs - get(at + READ_AT_MS),
                         get(at + SESSION),
                         get(at + SENDER),
                         get(at + QUEUE_OFFSET)));

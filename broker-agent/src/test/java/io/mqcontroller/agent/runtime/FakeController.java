@@ -51,6 +51,7 @@ public final class FakeController implements AutoCloseable {
     private final List<ClientFrame> requests = new CopyOnWriteArrayList<>();
     private volatile List<Long> syncStateSet = List.of();
     private volatile Optional<List<Long>> dispensable = Optional.empty();
+    private volatile String secondAddress = "10.0.0.2:10911";
     private volatile DataOutputStream newest;
 
     public FakeController() throws IOException {
@@ -108,6 +109,11 @@ public final class FakeController implements AutoCloseable {
         master = newMaster;
         masterEpoch = newEpoch;
         syncStateSet = members;
+    }
+
+    /** Sets the address of replica 2. */
+    public void locateSecond(String address) {
+        secondAddress = address;
     }
 
     /** Until this is called, it responds as a leader without an assessment. */
@@ -257,7 +263,7 @@ public final class FakeController implements AutoCloseable {
                         .setAgent(true))
                 .addReplicas(ReplicaView.newBuilder()
                         .setBrokerId(2)
-                        .setAddress("10.0.0.2:10911")
+                        .setAddress(secondAddress)
                         .setHaAddress("10.0.0.2:10912")
                         .setAlive(true)
                         .setAgent(true));

@@ -14,6 +14,7 @@ import io.mqcontroller.agent.core.replica.SlaveRole;
 import io.mqcontroller.agent.health.probes.BrokerCondition;
 import io.mqcontroller.agent.peers.OffLoopResolver;
 import io.mqcontroller.agent.services.pops.PopRevival;
+import io.mqcontroller.agent.services.resting.RestingServices;
 import io.mqcontroller.agent.services.transactions.TransactionCheck;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.net.InetAddress;
@@ -42,6 +43,8 @@ final class AgentBrokerController extends BrokerController {
             this::replacedBy,
             this::tunnelTo,
             () -> Objects.requireNonNullElse(getReplicasManager().getBrokerControllerId(), -1L));
+    private final Optional<RestingServices> resting;
+
     /** Null until RocketMQ has made the store. */
     private volatile AgentAssembly parts;
 
@@ -57,6 +60,12 @@ final class AgentBrokerController extends BrokerController {
         ServiceInternals.replaceConfiguration(this, WrittenConfiguration.of(settings));
         ClientInternals.resolveWith(
                 getBrokerOuterAPI().getRemotingClient(), new OffLoopResolver(InetAddress::getAllByName));
+        if (Feature.RESTING_SERVICES.isAvailable()) {
+            resting = Optional.of(new RestingServices(this));
+            brokerFastFailure = RestingServices.fastFailure(this);
+        } else {
+            resting = Optional.empty();
+        }
     }
 
     /** Empty before the agent's first step. Any thread. */
@@ -186,7 +195,8 @@ final class AgentBrokerController extends BrokerController {
 
     @Override
     public void setRequestPipeline(RequestPipeline stock) {
-        super.setRequestPipeline(parts.clients().requestPipeline(stock));
+        RequestPipeline guarded = parts.clients().requestPipeline(stock);
+        super.setRequestPipeline(resting.isPresent() ? resting.get().pipe(guarded) : guarded);
     }
 
     /** Builds the response to a send on the thread that completes the write, unless a plug-in's hook could block that thread. */
@@ -224,6 +234,7 @@ final class AgentBrokerController extends BrokerController {
     @Override
     public void start() throws Exception {
         TlsContexts.removeWatcher(this);
+        resting.ifPresent(RestingServices::start);
         super.start();
         parts.start();
     }
@@ -247,6 +258,7 @@ final class AgentBrokerController extends BrokerController {
 
     @Override
     protected void shutdownBasicService() {
+        resting.ifPresent(RestingServices::stop);
         try {
             parts.closeStore(super::shutdownBasicService);
         } finally {

@@ -97,7 +97,7 @@ public final class ClientInternals {
     }
 
     /** Later releases use a Caffeine cache. */
-    private static Object asMap(Object table) {
+    static Object asMap(Object table) {
         try {
             return table instanceof Map
                     ? table
@@ -110,7 +110,7 @@ public final class ClientInternals {
         }
     }
 
-    private static Optional<Object> litePolling(BrokerController broker) {
+    static Optional<Object> litePolling(BrokerController broker) {
         return litePops(broker).map(pops -> HiddenAccess.get(Hidden.LITE_POLLING, pops));
     }
 

@@ -77,6 +77,9 @@ public final class CompatibilityTable {
     private static final String POP_POLLING = "broker/longpolling/PopLongPollingService";
     private static final String LITE_POP_POLLING = "broker/longpolling/PopLiteLongPollingService";
     private static final String LITE_POP_PROCESSOR = "broker/processor/PopLiteMessageProcessor";
+    private static final String FAST_FAILURE = "broker/latency/BrokerFastFailure";
+    private static final String LEVELS = "broker/schedule/ScheduleMessageService";
+    private static final String LEVEL_READ = LEVELS + "$DeliverDelayedMessageTimerTask";
     private static final String PROCESSOR = "remoting/netty/NettyRequestProcessor";
     private static final String LOCKS = "broker/client/rebalance/RebalanceLockManager";
     private static final String LITE_SUBSCRIPTIONS = "broker/lite/LiteSubscriptionRegistryImpl";
@@ -101,6 +104,8 @@ public final class CompatibilityTable {
         DISPATCHER(STORE, "reputMessageService", type(STORE + "$ReputMessageService")),
         DISPATCH_OFFSET(STORE + "$ReputMessageService", "reputFromOffset", "J"),
         DISPATCH(STORE + "$ReputMessageService", "doReput", "()V"),
+        HAS_UNDISPATCHED(STORE + "$ReputMessageService", "isCommitLogAvailable", "()Z"),
+        APPEND_LOCK("store/CommitLog", "putMessageLock", type("store/PutMessageLock")),
         TASK_CHANNEL("remoting/netty/RequestTask", "channel", "Lio/netty/channel/Channel;"),
         TASK_REQUEST("remoting/netty/RequestTask", "request", type("remoting/protocol/RemotingCommand")),
         THREAD_STOPPED("common/ServiceThread", "stopped", "Z"),
@@ -196,6 +201,28 @@ public final class CompatibilityTable {
                 "broker/transaction/queue/TransactionalMessageServiceImpl",
                 "transactionalOpBatchService",
                 type("common/ServiceThread")),
+
+        TIMER_READ(TIMER, "dequeuePutQueue", "Ljava/util/concurrent/BlockingQueue;", Feature.RESTING_SERVICES),
+        LEVEL_THREADS(
+                LEVELS,
+                "deliverExecutorService",
+                "Ljava/util/concurrent/ScheduledExecutorService;",
+                Feature.RESTING_SERVICES),
+        LEVEL_OF_READ(LEVEL_READ, "delayLevel", "I", Feature.RESTING_SERVICES),
+        OFFSET_OF_READ(LEVEL_READ, "offset", "J", Feature.RESTING_SERVICES),
+        POP_BUFFER_OF_PROCESSOR(
+                "broker/processor/PopMessageProcessor",
+                "popBufferMergeService",
+                type(POP_BUFFER),
+                Feature.RESTING_SERVICES),
+        LITE_NOTICE_POLLING(
+                "broker/processor/NotificationProcessor",
+                "popLiteLongPollingService",
+                type(LITE_POP_POLLING),
+                Feature.RESTING_SERVICES,
+                Trait.LITE_NOTIFICATIONS),
+        WATCHED_QUEUES(FAST_FAILURE, "cleanExpiredRequestQueueList", "Ljava/util/List;", Feature.RESTING_SERVICES),
+        REJECT_EXPIRED(FAST_FAILURE, "cleanExpiredRequest", "()V", Feature.RESTING_SERVICES),
 
         COMPACTION_STORE(STORE, "compactionStore", type(COMPACTION_LOGS), Feature.COMPACTION),
         COMPACTION_SERVICE(STORE, "compactionService", type("store/kv/CompactionService"), Feature.COMPACTION),
@@ -391,7 +418,11 @@ public final class CompatibilityTable {
                     overrides(
                             ROCKETMQ + "broker/transaction/TransactionalMessageCheckService",
                             "start waitForRunning onWaitEnd"),
-                    overrides(ROCKETMQ + "broker/processor/PopReviveService", "getReviveMessage"),
+                    overrides(
+                            ROCKETMQ + "broker/processor/PopReviveService",
+                            "getReviveMessage setShouldRunPopRevive wakeup waitForRunning"),
+                    overrides(ROCKETMQ + POP_BUFFER, "addCk addCkJustOffset addCkMock wakeup waitForRunning"),
+                    overrides(ROCKETMQ + FAST_FAILURE, "start shutdown"),
                     overrides(ROCKETMQ + "broker/transaction/queue/TransactionalOpBatchService", "run onWaitEnd"),
                     overrides(ROCKETMQ + WHEEL, "flush getAllNum putSlot reviseSlot"),
                     overrides(ROCKETMQ + "store/timer/TimerCheckpoint", "flush shutdown"),
@@ -405,11 +436,12 @@ public final class CompatibilityTable {
                     overrides(
                             ROCKETMQ + "logging/ch/qos/logback/classic/spi/LoggerContextListener",
                             "isResetResistant onReset onStart onStop onLevelChange"),
-                    overrides(ROCKETMQ + TIMER + "$TimerEnqueueGetService", "run"),
-                    overrides(ROCKETMQ + TIMER + "$TimerDequeueGetService", "run"),
+                    overrides(ROCKETMQ + TIMER + "$TimerEnqueueGetService", "run wakeup"),
+                    overrides(ROCKETMQ + TIMER + "$TimerDequeueWarmService", "run"),
+                    overrides(ROCKETMQ + TIMER + "$TimerDequeueGetService", "run wakeup"),
                     overrides(
                             ROCKETMQ + TIMER + "$TimerEnqueuePutService",
-                            "fetchAndPutTimerRequest putMessageToTimerWheel"),
+                            "fetchAndPutTimerRequest putMessageToTimerWheel wakeup"),
                     overrides(ROCKETMQ + "remoting/netty/NettyRequestProcessor", "processRequest rejectRequest"),
                     overrides(ROCKETMQ + "broker/client/ProducerChangeListener", "handle"),
                     overrides(ROCKETMQ + "remoting/pipeline/RequestPipeline", "execute"),

@@ -4,28 +4,32 @@ import io.mqcontroller.agent.compat.CompatibilityTable.Hidden;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.rocketmq.common.ServiceThread;
-import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.DefaultMessageStore;
-import org.apache.rocketmq.store.PutMessageResult;
-import org.apache.rocketmq.store.hook.PutMessageHook;
+import org.apache.rocketmq.store.PutMessageLock;
+import org.apache.rocketmq.store.config.BrokerRole;
 
 /**
- * Runs RocketMQ's dispatcher, which builds the queues, and lets it rest while the commit log does not grow. All releases poll the log
- * every millisecond, which is most of an idle broker's work. This thread still polls, so a missed wake-up only delays it.
+ * Runs RocketMQ's dispatcher, which builds the queues, when it has work. All releases poll the log every millisecond instead.
+ *
+ * <p>A master's dispatcher is woken when a message becomes readable. While messages follow each other closely, it collects them for a
+ * millisecond. A slave that serves no consumers collects them until a batch is full, or until the end of its rest. That end also bounds
+ * the delay after a missed wake-up.
  */
 public final class DispatcherLoop extends Thread {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
     private static final long BUSY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-    /** A master announces an append before it happens. One that takes long is noticed within this fraction of its duration. */
-    private static final int QUIET_TIME_PER_PAUSE = 8;
+    private static final long REST_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** A promotion waits for the dispatch of up to this much. */
+    private static final long SLAVES_BATCH_BYTES = 32 << 10;
 
     private final DefaultMessageStore store;
     private final ServiceThread dispatcher;
-    private volatile boolean announced;
     private volatile boolean resting;
+    private volatile long restNanos = REST_NANOS;
+    private boolean busy = true;
 
     private DispatcherLoop(DefaultMessageStore store, ServiceThread dispatcher) {
         super(dispatcher.getServiceName());
@@ -36,7 +40,8 @@ public final class DispatcherLoop extends Thread {
 
     /** Before the store is loaded. */
     public static void addTo(DefaultMessageStore store) {
-        store.getPutMessageHookList().add(new AppendNotice(store));
+        PutMessageLock stock = (PutMessageLock) HiddenAccess.get(Hidden.APPEND_LOCK, store.getCommitLog());
+        HiddenAccess.set(Hidden.APPEND_LOCK, store.getCommitLog(), new AppendNotice(store, stock));
     }
 
     /** Ends the dispatcher's thread if it runs, and continues from its position. */
@@ -46,64 +51,92 @@ public final class DispatcherLoop extends Thread {
         StoreInternals.runOn(dispatcher, new DispatcherLoop(store, dispatcher));
     }
 
-    /** Tells the dispatcher that the log has grown, or is about to. Any thread. */
+    /** Tells the dispatcher that the log, or its confirmed part, may have grown. Any thread. */
     public static void announceAppend(DefaultMessageStore store) {
         if (StoreInternals.threadOf(StoreInternals.dispatcher(store)) instanceof DispatcherLoop loop
-                && !loop.announced) {
-            loop.announced = true;
-            if (loop.resting) {
-                LockSupport.unpark(loop);
-            }
+                && loop.resting
+                && loop.isDue()) {
+            LockSupport.unpark(loop);
         }
+    }
+
+    /** Ends the dispatcher's pause, for a caller that waits for it. Any thread. */
+    public static void wake(DefaultMessageStore store) {
+        LockSupport.unpark(StoreInternals.threadOf(StoreInternals.dispatcher(store)));
     }
 
     /** Waits until the confirmed part of the log is in the queues, but not for a long backlog. */
     public static void awaitConfirmed(DefaultMessageStore store) {
         long beganNanos = System.nanoTime();
         while (store.dispatchBehindBytes() > 0 && System.nanoTime() - beganNanos < TimeUnit.SECONDS.toNanos(1)) {
-            LockSupport.unpark(StoreInternals.threadOf(StoreInternals.dispatcher(store)));
+            wake(store);
             LockSupport.parkNanos(BUSY_PAUSE_NANOS / 4);
         }
     }
 
+    /** For tests, which prove that a wake-up comes. */
+    void restFor(long nanos) {
+        restNanos = nanos;
+    }
+
     @Override
     public void run() {
-        long busyAtNanos = System.nanoTime();
         while (!dispatcher.isStopped()) {
             try {
-                pause(System.nanoTime() - busyAtNanos);
-                // An unconfirmed end counts as work: nothing announces that the confirm offset has moved.
-                if (announced || store.getReputFromOffset() < store.getMaxPhyOffset()) {
-                    announced = false;
-                    busyAtNanos = System.nanoTime();
-                }
+                pause();
                 HiddenAccess.call(Hidden.DISPATCH, dispatcher);
             } catch (RuntimeException | InternalError e) {
+                busy = true;
                 LOG.warn("agent: the consume queues could not be built; trying again", e);
             }
         }
     }
 
-    private void pause(long quietNanos) {
-        long restNanos = Math.min(quietNanos / QUIET_TIME_PER_PAUSE, LONGEST_PAUSE_NANOS);
-        // Written before the announcement is read, so that either this thread or the announcer sees the other.
-        resting = restNanos > BUSY_PAUSE_NANOS;
-        LockSupport.parkNanos(resting && !announced ? restNanos : BUSY_PAUSE_NANOS);
-        resting = false;
+    private void pause() {
+        long beganNanos = System.nanoTime();
+        if (busy) {
+            LockSupport.parkNanos(BUSY_PAUSE_NANOS);
+        }
+        // A pause that has ended early was ended by a caller that waits for the next round.
+        if (!busy || System.nanoTime() - beganNanos >= BUSY_PAUSE_NANOS) {
+            // Written before the log is read, so that either this thread or the announcer sees the other.
+            resting = true;
+            busy = isDue();
+            if (!busy && !dispatcher.isStopped()) {
+                LockSupport.parkNanos(this, restNanos);
+                busy = System.nanoTime() - beganNanos < BUSY_PAUSE_NANOS;
+            }
+            resting = false;
+        }
         // As in RocketMQ, an interrupt only ends the pause: the flag would close the next file that is touched.
         Thread.interrupted();
     }
 
-    private record AppendNotice(DefaultMessageStore store) implements PutMessageHook {
+    /** Also true while something may become readable without an announcement, so that the thread polls for it. */
+    private boolean isDue() {
+        long end = store.getMaxPhyOffset();
+        if (store.isTransientStorePoolEnable()
+                && store.getCommitLog().getMappedFileQueue().getMaxWrotePosition() > end) {
+            return true;
+        }
+        long undispatched = end - store.getReputFromOffset();
+        if (store.getMessageStoreConfig().getBrokerRole() == BrokerRole.SLAVE) {
+            return undispatched >= (store.getBrokerConfig().isSlaveReadEnable() ? 1 : SLAVES_BATCH_BYTES);
+        }
+        return undispatched > 0 && (boolean) HiddenAccess.resultOf(Hidden.HAS_UNDISPATCHED, dispatcher);
+    }
+
+    /** The release of this lock is the only step of RocketMQ's that follows each append, in every role. */
+    private record AppendNotice(DefaultMessageStore store, PutMessageLock stock) implements PutMessageLock {
         @Override
-        public String hookName() {
-            return "wake dispatcher";
+        public void lock() {
+            stock.lock();
         }
 
         @Override
-        public PutMessageResult executeBeforePutMessage(MessageExt message) {
+        public void unlock() {
+            stock.unlock();
             announceAppend(store);
-            return null;
         }
     }
 }

@@ -16,6 +16,7 @@ public enum Feature {
     REPLICATION_TLS("encrypted replication", "replicationTls=off"),
     BULK_WHEEL_FLUSH("its faster flush of the timer wheel", "", "compat/BulkFlushWheel"),
     JOINED_FRAMES("its faster replication frames", "", "replication/FrameJoiner"),
+    RESTING_SERVICES("the rest of its idle services", "", "services/resting/", "compat/PollingInternals"),
     WARM_UP("its warm-up for a promotion", "", "boot/warmup/"),
     TLS_ON_DEMAND("its faster start without certificates", ""),
     IDLE_METRICS_THREAD("its idle thread for transaction metrics", "", "compat/TransactionThreads$MetricsSaver");

@@ -30,6 +30,7 @@ public record RocketMqRelease(int major, int minor, int patch) implements Compar
         ASYNCHRONOUS_POP_CHECKPOINTS(Span.FROM, 5, 3, 3),
         RECALLS_MESSAGES(Span.FROM, 5, 3, 2),
         LITE_TOPICS(Span.FROM, 5, 5, 0),
+        LITE_NOTIFICATIONS(Span.FROM, 5, 5, 1),
         POP_PROGRESS_IN_ROCKSDB(Span.FROM, 5, 3, 2),
         QUEUES_WRITTEN_TWICE(Span.FROM, 5, 3, 2),
         QUEUE_ENDS_IN_CONCURRENT_MAP(Span.FROM, 5, 3, 3),

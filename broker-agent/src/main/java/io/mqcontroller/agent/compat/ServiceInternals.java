@@ -96,6 +96,10 @@ public final class ServiceInternals {
         ((Map<?, ?>) get(Hidden.REVIVALS_IN_PROGRESS, revival)).clear();
     }
 
+    public static boolean isReviving(PopReviveService revival) {
+        return !((Map<?, ?>) get(Hidden.REVIVALS_IN_PROGRESS, revival)).isEmpty();
+    }
+
     /** Makes the service store all that it has buffered. It buffers again afterwards. */
     public static void flush(PopBufferMergeService popped) {
         set(Hidden.BUFFERS_POPS, popped, false);

@@ -43,6 +43,7 @@ public enum JobKind implements Executor {
     START_SERVICES(DISK, 1_000, "the start of the master's services"),
     FORGET_POPS(URGENT, 1_000, "the release of buffered pops"),
     FOLLOW_CLOCK(DISK, 1_000, "the correction of locks for a changed clock"),
+    REJECT_EXPIRED(NETWORK, 1_000, "the rejection of requests that have waited too long"),
     FORWARD(NETWORK, "the forwarding of requests"),
     FORWARD_AT_STOP(NETWORK, "the forwarding of a stopping broker's requests"),
     MOVE_CLIENTS(NETWORK, "the move of clients to the next master"),

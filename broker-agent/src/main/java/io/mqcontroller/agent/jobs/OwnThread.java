@@ -16,6 +16,8 @@ public enum OwnThread {
     SEND_DEADLINES("mqagent-deadlines"),
     /** One for each unauthenticated connection to the replication port. A flood of them must not occupy a lane. */
     HANDSHAKE("mqagent-handshake"),
+    /** Runs one of RocketMQ's services in place of that service's own thread, and takes its name. */
+    SERVICE("mqagent-service"),
     SHUTDOWN("mqbroker-stop");
 
     private final String threadName;

@@ -449,6 +449,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         rule = next;
         super.setSyncStateSet(next.members());
         writes.wakeup();
+        DispatcherLoop.announceAppend(getDefaultMessageStore());
     }
 
     /** RocketMQ calls this for each confirmation of a slave, after it has moved the confirm offset. */
@@ -456,6 +457,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     public void notifyTransferSome(long offset) {
         super.notifyTransferSome(offset);
         writes.complete();
+        DispatcherLoop.announceAppend(getDefaultMessageStore());
     }
 
     /** Counts only the newest connection of each slave: a broken one may still stand beside it. */

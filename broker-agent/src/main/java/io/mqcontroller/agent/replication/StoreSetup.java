@@ -4,6 +4,7 @@ import io.mqcontroller.agent.compat.DeletedQueueEnds;
 import io.mqcontroller.agent.compat.DispatcherLoop;
 import io.mqcontroller.agent.compat.Feature;
 import io.mqcontroller.agent.compat.FileQueueStore;
+import io.mqcontroller.agent.compat.QueueGrowth;
 import io.mqcontroller.agent.compat.QueueWriteAhead;
 import io.mqcontroller.agent.compat.StoreInternals;
 import io.mqcontroller.agent.metadata.SharedLedger;
@@ -30,5 +31,6 @@ public final class StoreSetup {
         // Each goes to the front of the list, so the messages that a recovery skips reach the compaction logs in order.
         ReplicatedQueues.addTo(store, host, slaves);
         store.getDispatcherList().addFirst(new TornTailRepair(store));
+        QueueGrowth.addTo(store);
     }
 }

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.compat;
 
+import static io.mqcontroller.agent.replication.StoreReplica.within;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -7,6 +8,8 @@ import io.mqcontroller.agent.replication.StoreReplica;
 import io.mqcontroller.agent.replication.StoreScenario;
 import io.mqcontroller.agent.replication.StoreTruncation;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +39,45 @@ class DispatcherLoopTest extends StoreScenario {
         assertFalse(second.isAlive());
     }
 
-    private static Thread loopOf(StoreReplica replica) {
+    @Test
+    void anAppendWakesAMasterThatIsAlone() throws Exception {
+        StoreReplica master = new StoreReplica(folder.resolve("1"), 1, replicas).open();
+        master.lead(1, Set.of(1L));
+
+        assertDispatchedWithoutPolling(master, () -> master.write("m", 1));
+    }
+
+    @Test
+    void aConfirmationWakesAMaster() throws Exception {
+        StoreReplica master = new StoreReplica(folder.resolve("1"), 1, replicas).open();
+        StoreReplica slave = new StoreReplica(folder.resolve("2"), 2, replicas).open();
+        master.lead(1, Set.of(1L));
+        master.write("first", 1);
+        slave.follow(master, 1);
+        slave.awaitAllOf(master);
+        master.store().getMessageStoreConfig().setAllAckInSyncStateSet(true);
+        master.replication().setSyncStateSet(Set.of(1L, 2L));
+
+        assertDispatchedWithoutPolling(master, () -> master.write("m"));
+    }
+
+    private static void assertDispatchedWithoutPolling(StoreReplica replica, Runnable write) {
+        DispatcherLoop loop = loopOf(replica);
+        loop.restFor(TimeUnit.HOURS.toNanos(1));
+        try {
+            for (int message = 0; message < 3; message++) {
+                within("the dispatcher rests").until(() -> loop.equals(LockSupport.getBlocker(loop)));
+                write.run();
+                long end = replica.store().getMaxPhyOffset();
+                within("the message is dispatched").until(() -> replica.store().getReputFromOffset() == end);
+            }
+        } finally {
+            loop.restFor(TimeUnit.MILLISECONDS.toNanos(100));
+            DispatcherLoop.wake(replica.store());
+        }
+    }
+
+    private static DispatcherLoop loopOf(StoreReplica replica) {
         return assertInstanceOf(
                 DispatcherLoop.class, StoreInternals.threadOf(StoreInternals.dispatcher(replica.store())));
     }

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.queues.recover;
 
+import io.mqcontroller.agent.compat.DispatcherLoop;
 import io.mqcontroller.agent.compat.QueueStorage;
 import io.mqcontroller.agent.queues.EntryRepair;
 import io.mqcontroller.agent.queues.QueueEntry;
@@ -176,6 +177,7 @@ public final class QueueMaintenance {
             store.setConfirmOffset(confirmed);
         }
         if (store.getReputFromOffset() < confirmed) {
+            DispatcherLoop.wake(store);
             return false;
         }
         queues.awaitReadable(dispatcher.dispatchedEnd());

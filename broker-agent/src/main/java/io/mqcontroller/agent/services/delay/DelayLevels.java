@@ -1,5 +1,7 @@
 package io.mqcontroller.agent.services.delay;
 
+import io.mqcontroller.agent.compat.Feature;
+import io.mqcontroller.agent.compat.PollingInternals;
 import io.mqcontroller.agent.compat.ServiceInternals;
 import io.mqcontroller.agent.services.progress.ProgressSync;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -22,6 +24,7 @@ public final class DelayLevels extends ScheduleMessageService {
 
     private static final long NEVER_MS = Long.MAX_VALUE / 2;
 
+    private final BrokerController broker;
     private final ProgressSync sync;
     private final LongSupplier wallClock;
     private final LongSupplier monotonicClock;
@@ -32,6 +35,7 @@ public final class DelayLevels extends ScheduleMessageService {
     public DelayLevels(
             BrokerController broker, ProgressSync sync, LongSupplier wallClock, LongSupplier monotonicClock) {
         super(broker);
+        this.broker = broker;
         this.sync = sync;
         this.wallClock = wallClock;
         this.monotonicClock = monotonicClock;
@@ -45,7 +49,11 @@ public final class DelayLevels extends ScheduleMessageService {
             highestOffsetMs = Long.MAX_VALUE;
         }
         steadyMs();
+        boolean started = isStarted();
         super.start();
+        if (!started && Feature.RESTING_SERVICES.isAvailable()) {
+            PollingInternals.gateLevels(this, new RestingLevels(broker.getMessageStore(), getMaxDelayLevel()));
+        }
     }
 
     /** For how long the time of day has not stepped back on this master. */

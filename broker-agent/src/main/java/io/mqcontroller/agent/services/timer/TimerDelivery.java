@@ -1,6 +1,9 @@
 package io.mqcontroller.agent.services.timer;
 
+import io.mqcontroller.agent.compat.Feature;
+import io.mqcontroller.agent.compat.PollingInternals;
 import io.mqcontroller.agent.compat.ServiceInternals;
+import io.mqcontroller.agent.jobs.Activity;
 import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.services.timer.TimerFiles.Entry;
 import java.time.Instant;
@@ -10,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -33,14 +35,14 @@ final class TimerDelivery extends TimerMessageStore.TimerDequeueGetService {
     /** A forgotten message is only repeated. */
     private static final int MAX_RELEASED = 100_000;
 
-    private static final int MAX_DUE_BATCHES = 1_024;
-
     private final TimerMessageStore timer;
     private final TimerQueue queue;
     private final TimerFiles files;
     private final TimerSlots slots;
     private final LongSupplier clock;
     private final Consumer<String> drops;
+    private final Activity activity;
+    private final LongSupplier restMs;
     private final DeliveredMarks marks = new DeliveredMarks();
     private final MisdatedSlots misdated;
 
@@ -64,9 +66,20 @@ final class TimerDelivery extends TimerMessageStore.TimerDequeueGetService {
     private volatile int largestDueBytes;
     private long releasedAtMs;
 
-    /** @param clock the time of day */
-    TimerDelivery(TimerMessageStore timer, LongSupplier clock, Consumer<String> drops) {
+    /**
+     * @param clock the time of day
+     * @param activity is woken when the write time has moved
+     * @param restMs how long the thread may rest
+     */
+    TimerDelivery(
+            TimerMessageStore timer,
+            LongSupplier clock,
+            Consumer<String> drops,
+            Activity activity,
+            LongSupplier restMs) {
         timer.super();
+        this.activity = activity;
+        this.restMs = restMs;
         this.timer = timer;
         this.clock = clock;
         this.drops = drops;
@@ -76,6 +89,9 @@ final class TimerDelivery extends TimerMessageStore.TimerDequeueGetService {
         misdated = new MisdatedSlots(slots.precisionMs());
         releasedAtMs = Clock.monotonicMs();
         ServiceInternals.replaceDueQueue(timer, new DueEntries());
+        if (Feature.RESTING_SERVICES.isAvailable()) {
+            PollingInternals.replaceReadQueue(timer, new RestingQueue<>());
+        }
     }
 
     int largestDueBytes() {
@@ -176,10 +192,21 @@ final class TimerDelivery extends TimerMessageStore.TimerDequeueGetService {
         long startMs =
                 Clock.monotonicMs() + queue.store().getMessageStoreConfig().getDisappearTimeAfterStart();
         while (!isStopped()) {
-            if (Clock.monotonicMs() < startMs || !deliverSome()) {
+            boolean delivered = Clock.monotonicMs() >= startMs && deliverSome();
+            if (!delivered && !activity.rest(this::hasPassedSlot, restMs.getAsLong())) {
                 waitForRunning(Math.max(1, slots.precisionMs() / 10));
             }
         }
+    }
+
+    private boolean hasPassedSlot() {
+        return isDelivering() && timer.getCurrReadTimeMs() < ServiceInternals.writeTimeMs(timer);
+    }
+
+    @Override
+    public void wakeup() {
+        activity.note();
+        super.wakeup();
     }
 
     /** Returns whether it may have more to do. */
@@ -255,11 +282,7 @@ final class TimerDelivery extends TimerMessageStore.TimerDequeueGetService {
 
     /** Sees each entry of a slot before RocketMQ reads its message. */
     @SuppressWarnings("serial")
-    private final class DueEntries extends LinkedBlockingDeque<List<TimerRequest>> {
-        DueEntries() {
-            super(MAX_DUE_BATCHES);
-        }
-
+    private final class DueEntries extends RestingQueue<List<TimerRequest>> {
         @Override
         public void put(List<TimerRequest> entries) throws InterruptedException {
             long logBegin = queue.store().getMinPhyOffset();

@@ -1,7 +1,9 @@
 package io.mqcontroller.agent.services.timer;
 
+import io.mqcontroller.agent.compat.QueueGrowth;
 import io.mqcontroller.agent.compat.ServiceInternals;
 import io.mqcontroller.agent.compat.StoreInternals;
+import io.mqcontroller.agent.jobs.Activity;
 import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.metadata.offsets.TimerLookahead;
 import io.mqcontroller.agent.runtime.Clock;
@@ -60,6 +62,9 @@ public final class TimerScheduler {
     /** The missed rolls that this master has yet to make up for. */
     private final Queue<Entry> rollsToMake = new ConcurrentLinkedQueue<>();
 
+    /** Of all three threads. */
+    private final Activity activity = new Activity();
+
     private final Reader reader;
     private final Writer writer;
     private final TimerDelivery delivery;
@@ -75,7 +80,7 @@ public final class TimerScheduler {
     private final Object role = new Object();
 
     /** Whether this broker is master, but has not reached the queue offset of the last master yet. */
-    private boolean promoted;
+    private volatile boolean promoted;
 
     private volatile boolean leading;
 
@@ -96,6 +101,7 @@ public final class TimerScheduler {
     private long knownLogPosition;
 
     private volatile Oldest firstPending = new Oldest(Pending.timed(0, 0), Pending.NONE);
+    private volatile boolean hasUndelivered = true;
     private long neededFromNanos = System.nanoTime();
 
     private Checkpoint seen = new Checkpoint(0, 0);
@@ -125,7 +131,7 @@ public final class TimerScheduler {
         undelivered = new PendingCursor(files);
         reader = new Reader(timer);
         writer = new Writer(timer);
-        delivery = new TimerDelivery(timer, clock, drops);
+        delivery = new TimerDelivery(timer, clock, drops, activity, this::restMs);
     }
 
     /** Lets a timer that is not loaded yet read its last message, whatever its size. */
@@ -147,6 +153,8 @@ public final class TimerScheduler {
         timer.setDequeueGetService(scheduler.delivery);
         timer.setEnqueueGetService(scheduler.reader);
         timer.setEnqueuePutService(scheduler.writer);
+        timer.setDequeueWarmService(new NoWarming(timer));
+        QueueGrowth.announce(timer.getMessageStore(), TimerMessageStore.TIMER_TOPIC, 0, scheduler.activity);
         if (scheduler.checkpoint instanceof SyncedCheckpoint synced) {
             scheduler.recover(synced.storedTimerLogEnd());
             synced.limitBy(scheduler::keepMissedRolls);
@@ -154,6 +162,11 @@ public final class TimerScheduler {
             scheduler.recover(Long.MAX_VALUE);
         }
         return scheduler;
+    }
+
+    /** A master with timed messages watches the clock, which may jump past their slots. */
+    private long restMs() {
+        return leading && hasUndelivered ? Math.max(1, timer.getPrecisionMs() / 10) : Activity.CHECK_MS;
     }
 
     private int nextReadBytes() {
@@ -270,6 +283,7 @@ public final class TimerScheduler {
             }
         });
         firstPending = new Oldest(timely, new Pending(first.logPosition(), "an overdue timed message", 0));
+        hasUndelivered = !first.equals(Pending.NONE);
         neededFromNanos = System.nanoTime();
     }
 
@@ -442,6 +456,16 @@ public final class TimerScheduler {
         }
     }
 
+    /** Ends immediately. RocketMQ's thread wakes 20 times a second, and does nothing. */
+    private static final class NoWarming extends TimerMessageStore.TimerDequeueWarmService {
+        NoWarming(TimerMessageStore owner) {
+            owner.super();
+        }
+
+        @Override
+        public void run() {}
+    }
+
     /** Reads the queue. On a slave it also schedules. */
     private final class Reader extends TimerMessageStore.TimerEnqueueGetService implements TimerLookahead {
         Reader(TimerMessageStore owner) {
@@ -461,10 +485,16 @@ public final class TimerScheduler {
                 synced.ignoreFlushesOf(Thread.currentThread());
             }
             while (!isStopped()) {
-                if (!work()) {
+                if (!work() && !activity.rest(() -> promoted || queue.end() != timer.getQueueOffset(), restMs())) {
                     waitForRunning(Math.max(1, timer.getPrecisionMs() / 10));
                 }
             }
+        }
+
+        @Override
+        public void wakeup() {
+            activity.note();
+            super.wakeup();
         }
 
         private boolean work() {
@@ -515,24 +545,50 @@ public final class TimerScheduler {
 
         @Override
         protected void fetchAndPutTimerRequest() throws Exception {
+            if (scheduleSome()) {
+                long untilNextSlotMs = ServiceInternals.writeTimeMs(timer) + slots.precisionMs() - clock.getAsLong();
+                activity.rest(() -> queue.end() != timer.getCommitQueueOffset(), Math.min(untilNextSlotMs, restMs()));
+            } else if (!activity.rest(() -> pipelined)) {
+                waitForRunning(IDLE_MS);
+            }
+        }
+
+        /** Returns false on a slave. RocketMQ waits up to 10 ms for a message. */
+        private boolean scheduleSome() throws Exception {
             writing.lock();
             try {
-                if (pipelined) {
-                    awaitClock();
-                    rollMissed();
-                    super.fetchAndPutTimerRequest();
-                    return;
+                if (!pipelined) {
+                    return false;
                 }
+                awaitClock();
+                rollMissed();
+                long writeMs = ServiceInternals.writeTimeMs(timer);
+                super.fetchAndPutTimerRequest();
+                announceSlotsSince(writeMs);
+                return true;
             } finally {
                 writing.unlock();
             }
-            waitForRunning(IDLE_MS);
+        }
+
+        @Override
+        public void wakeup() {
+            activity.note();
+            super.wakeup();
         }
 
         private void awaitClock() {
+            long writeMs = ServiceInternals.writeTimeMs(timer);
             Wait.despiteInterrupts(
                     () -> !leading || isStopped() || delivery.followClock(TimerScheduler.this::asMaster),
                     Wait.UNLIMITED);
+            announceSlotsSince(writeMs);
+        }
+
+        private void announceSlotsSince(long earlierWriteMs) {
+            if (ServiceInternals.writeTimeMs(timer) != earlierWriteMs) {
+                activity.wake();
+            }
         }
 
         private void rollMissed() throws Exception {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Keeps the broker's memory for a moment after its exit, so that its sockets and the companion's pipe close immediately. Linux closes the
- * descriptors of a process only after it has freed the memory, which takes 0.05 s for each GiB of heap or of mapped store.
+ * descriptors of a process only after it has freed the memory, which takes longer with each GiB of heap or of mapped store.
  *
  * <p>The keeper is a process that shares the broker's address space, but not its descriptors. The kernel frees the memory when the last of
  * the two exits. QEMU's {@code async-teardown} works in the same way.

@@ -106,15 +106,11 @@ final class Contender implements AutoCloseable {
         if (next == ComparedEvent.NEW_SUCCESSOR) {
             return;
         }
-        if (next == ComparedEvent.LARGE_MASTER_KILLED && group instanceof ControllerModeGroup controlled) {
+        if (next == ComparedEvent.LARGE_MASTER_KILLED) {
             large = group.allBut(group.awaitMaster()).stream()
                     .min(Comparator.comparing(Broker::isRunning))
                     .orElseThrow();
             large.process().kill();
-            LargeMaster.start(large);
-            restoreFor(ComparedEvent.MASTER_KILLED);
-            LargeMaster.serveLog(controlled.cluster(), large);
-            return;
         }
         long beganMs = System.currentTimeMillis();
         Map<Broker, Long> earlierBoots = new HashMap<>();
@@ -123,13 +119,17 @@ final class Contender implements AutoCloseable {
                 evict(List.of(broker));
                 earlierBoots.put(broker, boots(broker));
                 beganMs = System.currentTimeMillis();
-                broker.start();
+                if (next == ComparedEvent.LARGE_MASTER_KILLED && broker.equals(large)) {
+                    LargeMaster.start(broker);
+                } else {
+                    broker.start();
+                }
             }
         }
         earlierBoots.forEach((broker, boots) -> Polling.until("the broker has started", () -> boots(broker) > boots));
         long startedMs = System.currentTimeMillis();
         group.awaitHealthy();
-        if (earlierBoots.size() == 1) {
+        if (earlierBoots.size() == 1 && next != ComparedEvent.LARGE_MASTER_KILLED) {
             long joinMs = System.currentTimeMillis() - startedMs;
             addSeconds("start of a replica", startedMs - beganMs);
             addSeconds("its join", joinMs);
@@ -210,6 +210,10 @@ final class Contender implements AutoCloseable {
                 serve(broker, options.settleSeconds);
             }
         }
+        if (event == ComparedEvent.LARGE_MASTER_KILLED && group instanceof ControllerModeGroup controlled) {
+            makeMaster(chosen);
+            LargeMaster.serveLog(controlled.cluster(), chosen);
+        }
         return chosen;
     }
 
@@ -231,11 +235,7 @@ final class Contender implements AutoCloseable {
 
     /** Makes this replica master, and gives it the load until the compilers have settled or the time has passed. */
     private CpuUsage serve(Broker master, int limitSeconds) throws IOException {
-        Broker current = group.awaitHealthy();
-        if (!current.equals(master)) {
-            group.switchOver(current, master);
-            group.awaitHealthy();
-        }
+        makeMaster(master);
         if (load().isRunning()) {
             load().routeTo(master, Client.DEFAULT_ROUTE_REFRESH_MS);
         }
@@ -243,6 +243,17 @@ final class Contender implements AutoCloseable {
         warm.add(master.process());
         evict(group.brokers());
         return CpuUsage.awaitSettledCompilers(Duration.ofSeconds(limitSeconds));
+    }
+
+    /** A replica that has just joined may not be electable yet, so a rejected switchover is repeated. */
+    private void makeMaster(Broker wanted) {
+        Polling.until(wanted.process().name() + " is master", () -> {
+            Broker current = group.awaitHealthy();
+            if (!current.equals(wanted)) {
+                group.switchOver(current, wanted);
+            }
+            return current.equals(wanted);
+        });
     }
 
     private CpuUsage serveUntilSlavesAreOfAge(Broker master) throws IOException, InterruptedException {
@@ -262,8 +273,8 @@ final class Contender implements AutoCloseable {
         }
         Broker master = group.awaitHealthy();
         Broker target = causes.targetOf(event, master);
-        if (event == ComparedEvent.LARGE_MASTER_KILLED) {
-            ReplicaUsage.memoryOfLargeMaster(master, (row, value) -> table.addFigure(column, row, value));
+        if (event == ComparedEvent.MASTER_KILLED || event == ComparedEvent.LARGE_MASTER_KILLED) {
+            ReplicaUsage.memoryOfVictim(master, event.title, (row, value) -> table.addFigure(column, row, value));
         }
         long refreshDelayMs =
                 EventRounds.refreshDelayMs(turn.round(), options.runs, ClientOptions.routeRefreshMs(clients));

@@ -63,11 +63,27 @@ record ControllerModeGroup(ReferenceCluster cluster) implements ReplicaGroup {
 
     @Override
     public Broker awaitHealthy() {
-        if (!hasAgents()) {
+        if (hasAgents()) {
+            restartKilledBrokersUntilAllAreBack();
+        } else {
             restartStuckSlavesUntil(brokers().size());
         }
         return cluster.servers()
                 .broker(cluster.servers().awaitAllInSync().master().orElseThrow());
+    }
+
+    /** A companion kills a master that a saturated machine has stalled. In production, a service manager restarts it. */
+    private void restartKilledBrokersUntilAllAreBack() {
+        int all = brokers().size();
+        cluster.servers().awaitGroup("all replicas are back", 120, view -> {
+            for (Broker broker : brokers()) {
+                if (!broker.isRunning()) {
+                    System.out.println("restarting " + broker.process().name() + ", which has exited without an event");
+                    broker.start();
+                }
+            }
+            return view.alive().size() == all && view.inSync().size() == all;
+        });
     }
 
     /** An unmodified slave that registers before its new master does can keep replicating from the former master, and never rejoin. */
@@ -108,7 +124,11 @@ record ControllerModeGroup(ReferenceCluster cluster) implements ReplicaGroup {
         long id = successor.id().orElseThrow();
         TestCluster servers = cluster.servers();
         if (hasAgents()) {
-            cluster.mqctl("group", "switchover", servers.groupName(), "--to", Long.toString(id));
+            try {
+                cluster.mqctl("group", "switchover", servers.groupName(), "--to", Long.toString(id));
+            } catch (AssertionError rejected) {
+                throw new IOException("the controllers did not switch over to replica " + id, rejected);
+            }
             return;
         }
         // The request of mqadmin electMaster.

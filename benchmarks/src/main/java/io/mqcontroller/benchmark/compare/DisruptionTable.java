@@ -34,13 +34,13 @@ final class DisruptionTable {
 
     private record Figure(Column column, String row, double value) {}
 
-    private record Step(Column column, ComparedEvent event, PauseStep step, long ms) {}
+    private record StepTime(Column column, ComparedEvent event, PauseStep step, long ms) {}
 
     /** Read by the shutdown hook of an interrupted run, as are the other lists. */
     private final List<Run> runs = new CopyOnWriteArrayList<>();
 
     private final List<Figure> figures = new CopyOnWriteArrayList<>();
-    private final List<Step> steps = new CopyOnWriteArrayList<>();
+    private final List<StepTime> steps = new CopyOnWriteArrayList<>();
     private final List<String> remarks = new CopyOnWriteArrayList<>();
 
     void add(Run run) {
@@ -48,7 +48,7 @@ final class DisruptionTable {
     }
 
     void addStep(Column column, ComparedEvent event, PauseStep step, long ms) {
-        steps.add(new Step(column, event, step, ms));
+        steps.add(new StepTime(column, event, step, ms));
     }
 
     /** Adds a sample to the table of usage, starts and other figures. NaN stands for an unknown one. */
@@ -158,7 +158,7 @@ final class DisruptionTable {
                 .map(wanted -> steps.stream()
                         .filter(step ->
                                 step.column.equals(first.column) && step.event == first.event && step.step == wanted)
-                        .mapToLong(Step::ms)
+                        .mapToLong(StepTime::ms)
                         .toArray())
                 .map(ms -> ms.length == 0 ? "–" : Long.toString(Math.round(medianOf(LongStream.of(ms)))))
                 .toList();

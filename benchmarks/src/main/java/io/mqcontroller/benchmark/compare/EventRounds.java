@@ -24,7 +24,7 @@ final class EventRounds {
     }
 
     /** Does some work on one cluster. */
-    interface Step {
+    interface Work {
         void run(Contender contender) throws IOException, InterruptedException;
     }
 
@@ -77,23 +77,23 @@ final class EventRounds {
         }
     }
 
-    void inTurn(Step step) {
-        contenders.forEach(contender -> attempt(contender, step));
+    void inTurn(Work work) {
+        contenders.forEach(contender -> attempt(contender, work));
     }
 
     /** For work between the measurements. */
-    void concurrently(Step step) throws InterruptedException {
+    void concurrently(Work work) throws InterruptedException {
         List<Thread> threads = contenders.stream()
-                .map(contender -> Thread.ofPlatform().start(() -> attempt(contender, step)))
+                .map(contender -> Thread.ofPlatform().start(() -> attempt(contender, work)))
                 .toList();
         for (Thread thread : threads) {
             thread.join();
         }
     }
 
-    private void attempt(Contender contender, Step step) {
+    private void attempt(Contender contender, Work work) {
         try {
-            step.run(contender);
+            work.run(contender);
         } catch (IOException | InterruptedException | RuntimeException | AssertionError e) {
             contenders.remove(contender);
             onFailure.accept(contender, e);

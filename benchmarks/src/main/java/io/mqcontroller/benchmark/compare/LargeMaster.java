@@ -37,7 +37,7 @@ final class LargeMaster {
     private LargeMaster() {}
 
     static void configure(TestCluster.Builder builder) {
-        builder.brokerKey("enablePropertyFilter", "true").brokerKey("slaveReadEnable", "true");
+        builder.brokerKey("enablePropertyFilter", "true");
     }
 
     /** Writes the log once. The replicas share its full files, which never change, as hard links. */

@@ -37,8 +37,8 @@ enum PauseStep {
         Map<PauseStep, Long> steps = new EnumMap<>(PauseStep.class);
         long reachedMs = beginMs;
         for (PauseStep step : values()) {
-            OptionalLong atMs = step == ACKNOWLEDGEMENT ? OptionalLong.of(endMs) : step.endIn(lines, successor);
-            if (atMs.isPresent() && atMs.getAsLong() <= endMs) {
+            OptionalLong atMs = step == ACKNOWLEDGEMENT ? OptionalLong.of(endMs) : step.endIn(lines, successor, endMs);
+            if (atMs.isPresent()) {
                 steps.put(step, Math.max(0, atMs.getAsLong() - reachedMs));
                 reachedMs = Math.max(reachedMs, atMs.getAsLong());
             }
@@ -46,8 +46,9 @@ enum PauseStep {
         return steps;
     }
 
-    private OptionalLong endIn(List<PauseLog.Line> lines, String successor) {
+    private OptionalLong endIn(List<PauseLog.Line> lines, String successor, long latestMs) {
         long[] times = lines.stream()
+                .filter(line -> line.atMs() <= latestMs)
                 .filter(line -> !loggedBySuccessor || line.source().equals(successor))
                 .filter(line -> end.matcher(line.text()).find())
                 .mapToLong(PauseLog.Line::atMs)

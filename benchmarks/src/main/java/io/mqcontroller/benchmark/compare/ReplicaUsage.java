@@ -29,12 +29,12 @@ final class ReplicaUsage {
         }
     }
 
-    /** Shows that the master has touched its heap and its log, and how much of them the kernel must free. */
-    static void memoryOfLargeMaster(Broker master, ObjDoubleConsumer<String> rows) throws IOException {
+    /** Shows how much of its heap and its log a master has touched, and how much the kernel must free after a kill. */
+    static void memoryOfVictim(Broker master, String event, ObjDoubleConsumer<String> rows) throws IOException {
         List<ProcessHandle> process = List.of(master.process().handle());
-        rows.accept("the large master: most resident memory, MiB", mebibytes(process, "VmHWM:"));
-        rows.accept("the large master at its kill: anonymous memory, MiB", mebibytes(process, "RssAnon:"));
-        rows.accept("the large master at its kill: mapped files, MiB", mebibytes(process, "RssFile:"));
+        rows.accept(event + ": its most resident memory, MiB", mebibytes(process, "VmHWM:"));
+        rows.accept(event + ": its anonymous memory, MiB", mebibytes(process, "RssAnon:"));
+        rows.accept(event + ": its mapped files, MiB", mebibytes(process, "RssFile:"));
     }
 
     private static void add(String prefix, Broker broker, Usage usage, ObjDoubleConsumer<String> rows)

@@ -13,7 +13,6 @@ import io.mqcontroller.agent.peers.authentication.CredentialsQuestion;
 import io.mqcontroller.agent.peers.authentication.KnownReplicas;
 import io.mqcontroller.agent.peers.authentication.ReplicaAuthenticator;
 import io.mqcontroller.agent.peers.authentication.ReplicaQuestions;
-import io.mqcontroller.agent.peers.authentication.ReplicationProbe;
 import io.mqcontroller.agent.peers.authentication.SuperUsers;
 import io.mqcontroller.agent.peers.tls.ReplicationTls;
 import io.mqcontroller.agent.runtime.HostTrust;
@@ -73,10 +72,6 @@ final class BrokerAuthentication {
 
     BornHosts bornHosts() {
         return bornHosts;
-    }
-
-    ReplicationProbe replicationProbe() {
-        return new ReplicationProbe(credentials, GroupIdentity.of(settings.broker()), tls);
     }
 
     CredentialsQuestion credentialsQuestion() {

@@ -96,9 +96,6 @@ final class BrokerLauncher {
         if (lacksCertificates) {
             reportMissingCertificates(arguments);
         }
-        if (lacksCertificates || tls.mode() != ReplicationTlsMode.OFF) {
-            compatibility.require(Set.of(Feature.REPLICATION_TLS));
-        }
         BrokerAuthentication authentication = new BrokerAuthentication(settings, tls);
         agent.masterService().ifPresent(service -> requirePod());
         StoreFiles files = StoreFiles.of(settings.properties());

@@ -125,7 +125,7 @@ final class ClientAssembly {
                 ports.connections()::census,
                 ports.connections()::takeWasted,
                 ports.connections().descriptors(),
-                authentication.replicationProbe(),
+                store.replication().authenticator().probe(),
                 store.replication()::encryption,
                 agent);
     }

@@ -37,6 +37,7 @@ import io.mqcontroller.agent.peers.Peers;
 import io.mqcontroller.agent.queues.follow.ReplicatedQueues;
 import io.mqcontroller.agent.replication.ConfirmedHaService;
 import io.mqcontroller.agent.replication.MessageCount;
+import io.mqcontroller.agent.replication.SlaveConnection;
 import io.mqcontroller.agent.replication.StoreHealth;
 import io.mqcontroller.agent.role.StoreAssembly;
 import io.mqcontroller.agent.role.StoreRoleSwitch;
@@ -54,7 +55,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.ha.HAConnectionState;
-import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection;
 
 /** Presents a RocketMQ broker to the agent as a {@link BrokerReplica}. */
 final class RocketMqBrokerReplica implements BrokerReplica {
@@ -156,15 +156,15 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         }
         countMessages();
         List<SlaveProgress> slaves = new ArrayList<>();
-        for (AutoSwitchHAConnection slave : replicating()) {
-            Standing standing = ledger.review(slave.getSlaveId(), slave, slave.isAsyncLearner());
+        for (SlaveConnection slave : replicating()) {
+            Standing standing = ledger.review(slave.slaveId(), slave, slave.isLearner());
             if (standing.mayJoin()) {
                 long acked = slave.getSlaveAckOffset();
                 slaves.add(new SlaveProgress(
-                        slave.getSlaveId(),
+                        slave.slaveId(),
                         true,
                         acked,
-                        slave.isAsyncLearner(),
+                        slave.isLearner(),
                         standing.hasHandOver(),
                         messages.from(Math.max(0, acked)),
                         standing.lagMs()));
@@ -174,10 +174,9 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     }
 
     /** Before TRANSFER a slave has not truncated its log to this one. */
-    private List<AutoSwitchHAConnection> replicating() {
-        return replication.getConnectionList().stream()
-                .map(AutoSwitchHAConnection.class::cast)
-                .filter(slave -> slave.getSlaveId() > 0 && slave.getCurrentState() == HAConnectionState.TRANSFER)
+    private List<SlaveConnection> replicating() {
+        return replication.slaves().stream()
+                .filter(slave -> slave.slaveId() > 0 && slave.getCurrentState() == HAConnectionState.TRANSFER)
                 .toList();
     }
 
@@ -382,7 +381,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     private List<Long> connectedSlaves() {
         return roles.leading() == null
                 ? List.of()
-                : replicating().stream().map(AutoSwitchHAConnection::getSlaveId).toList();
+                : replicating().stream().map(SlaveConnection::slaveId).toList();
     }
 
     @Override

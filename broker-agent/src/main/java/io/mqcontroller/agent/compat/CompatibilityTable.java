@@ -146,25 +146,7 @@ public final class CompatibilityTable {
 
         CONNECTIONS("store/ha/DefaultHAService", "connectionList", "Ljava/util/List;"),
         EPOCH_FILE(HA_SERVICE, "epochCache", type("store/ha/autoswitch/EpochFileCache")),
-        CLIENT(HA_SERVICE, "haClient", type(HA_CLIENT)),
-        SLAVE_ID(HA_CONNECTION, "slaveId", "J"),
-        FROM_LAST_FILE(HA_CONNECTION, "isSyncFromLastFile", "Z"),
-        LEARNER(HA_CONNECTION, "isAsyncLearner", "Z"),
-        HAS_HANDSHAKE(HA_CONNECTION, "isSlaveSendHandshake", "Z"),
-        SENDER(HA_CONNECTION, "writeSocketService", type(HA_SENDER)),
-        SENDER_HEADER(HA_SENDER, "byteBufferHeader", "Ljava/nio/ByteBuffer;", Feature.JOINED_FRAMES),
-        SENDER_WRITER(HA_SENDER, "haWriter", type("store/ha/io/HAWriter")),
-        RECEIVER(HA_CONNECTION, "readSocketService", type(HA_RECEIVER), Feature.REPLICATION_TLS),
-        RECEIVER_READER(HA_RECEIVER, "haReader", type("store/ha/io/AbstractHAReader"), Feature.REPLICATION_TLS),
-        CLIENT_SOCKET(HA_CLIENT, "socketChannel", "Ljava/nio/channels/SocketChannel;", Feature.REPLICATION_TLS),
-        WRITE_HOOKS("store/ha/io/HAWriter", "writeHookList", "Ljava/util/List;", Feature.JOINED_FRAMES),
-        READ_BUFFER(HA_CLIENT, "byteBufferRead", "Ljava/nio/ByteBuffer;"),
-        READER(HA_CLIENT, "haReader", type("store/ha/io/AbstractHAReader")),
-        WRITER(HA_CLIENT, "haWriter", type("store/ha/io/HAWriter")),
-        RECEIVED_EPOCH(HA_CLIENT, "currentReceivedEpoch", "I"),
-        LAST_WRITE(HA_CLIENT, "lastWriteTimestamp", "J"),
-        FLOW_MONITOR(HA_CLIENT, "flowMonitor", type("store/ha/FlowMonitor")),
-        SELECTOR(HA_CLIENT, "selector", "Ljava/nio/channels/Selector;"),
+        FLUSHER("store/CommitLog", "flushManager", type("store/FlushManager"), Feature.FLUSH_ON_DEMAND),
 
         CLIENT_BOOTSTRAP("remoting/netty/NettyRemotingClient", "bootstrap", "Lio/netty/bootstrap/Bootstrap;"),
         DELAY_LEVELS(BROKER, "scheduleMessageService", type("broker/schedule/ScheduleMessageService")),
@@ -372,23 +354,29 @@ public final class CompatibilityTable {
                     overrides(
                             ROCKETMQ + HA_SERVICE,
                             "init start shutdown changeToMaster changeToMasterWhenLastRoleIsMaster changeToSlave truncateInvalidMsg",
-                            "setSyncStateSet getSyncStateSet getLocalSyncStateSet notifySyncStateSetChanged inSyncReplicasNums",
-                            "maybeExpandInSyncStateSet setLocalBrokerId truncateEpochFilePrefix",
-                            "removeConnection getConnectionList notifyTransferSome computeConfirmOffset"),
+                            "setSyncStateSet getSyncStateSet getLocalSyncStateSet inSyncReplicasNums",
+                            "getHAClient updateHaMasterAddress getRuntimeInfo setLocalBrokerId truncateEpochFilePrefix",
+                            "removeConnection getConnectionList computeConfirmOffset"),
                     overrides(ROCKETMQ + "store/ha/GroupTransferService", "putRequest wakeup run getServiceName"),
-                    overrides(ROCKETMQ + "store/ha/WaitNotifyObject", "allWaitForRunning wakeupAll"),
+                    overrides(ROCKETMQ + "store/ha/WaitNotifyObject", "wakeupAll"),
                     overrides(
                             ROCKETMQ + "store/ha/DefaultHAService$AcceptSocketService",
                             "beginAccept run createConnection getServiceName"),
-                    overrides(ROCKETMQ + HA_CONNECTION, "getSlaveId changeCurrentState"),
                     overrides(
-                            ROCKETMQ + HA_CLIENT,
-                            "init connectMaster closeMaster changeCurrentState run shutdown wakeup waitForRunning"),
+                            ROCKETMQ + "store/ha/HAConnection",
+                            "start shutdown close getSocketChannel getCurrentState getClientAddress",
+                            "getTransferredByteInSecond getTransferFromWhere getSlaveAckOffset"),
+                    overrides(
+                            ROCKETMQ + "store/ha/HAClient",
+                            "start shutdown wakeup updateMasterAddress updateHaMasterAddress getMasterAddress",
+                            "getHaMasterAddress getLastReadTimestamp getLastWriteTimestamp getCurrentState",
+                            "changeCurrentState closeMaster getTransferredByteInSecond"),
+                    overrides(ROCKETMQ + "common/ServiceThread", "wakeup getServiceName"),
+                    overrides(ROCKETMQ + "store/FlushManager", "handleDiskFlush wakeUpFlush wakeUpCommit"),
                     overrides(
                             ROCKETMQ + "store/ha/autoswitch/EpochFileCache",
-                            "appendEntry initCacheFromFile initCacheFromEntries truncateSuffixByEpoch truncateSuffixByOffset"),
-                    overrides(ROCKETMQ + "store/ha/io/HAWriter", "write"),
-                    overrides(ROCKETMQ + "store/ha/io/AbstractHAReader", "read processReadResult"),
+                            "appendEntry initCacheFromFile initCacheFromEntries truncateSuffixByEpoch truncateSuffixByOffset",
+                            "truncatePrefixByOffset"),
                     overrides(
                             ROCKETMQ + STORE_CONFIG,
                             "getMaxMessageSize getTimerMaxDelaySec getTimerCongestNumEachSlot getMaxLmqConsumeQueueNum",
@@ -573,7 +561,7 @@ public final class CompatibilityTable {
             constant(RESPONSES, "FLUSH_DISK_TIMEOUT", ResponseCode.FLUSH_DISK_TIMEOUT),
             constant(RESPONSES, "FLUSH_SLAVE_TIMEOUT", ResponseCode.FLUSH_SLAVE_TIMEOUT));
 
-    /** The layouts of a message, a queue entry and the replication handshake, and the files of a store. */
+    /** The layouts of a message, a queue entry and the replication frames, and the files of a store. */
     private static final List<Requirement> LAYOUTS = List.of(
             constant(MESSAGE, "MESSAGE_MAGIC_CODE_POSITION", MessageDecoder.MESSAGE_MAGIC_CODE_POSITION),
             constant(MESSAGE, "MESSAGE_PHYSIC_OFFSET_POSITION", MessageDecoder.MESSAGE_PHYSIC_OFFSET_POSITION),
@@ -590,6 +578,8 @@ public final class CompatibilityTable {
             constant("store/queue/BatchConsumeQueue", "MSG_BASE_OFFSET_INDEX", BatchConsumeQueue.MSG_BASE_OFFSET_INDEX),
             constant("store/queue/BatchConsumeQueue", "MSG_BATCH_SIZE_INDEX", BatchConsumeQueue.MSG_BATCH_SIZE_INDEX),
             constant(HA_CONNECTION, "HANDSHAKE_HEADER_SIZE", AutoSwitchHAConnection.HANDSHAKE_HEADER_SIZE),
+            constant(HA_CONNECTION, "TRANSFER_HEADER_SIZE", AutoSwitchHAConnection.TRANSFER_HEADER_SIZE),
+            constant(HA_CLIENT, "TRANSFER_HEADER_SIZE", AutoSwitchHAClient.TRANSFER_HEADER_SIZE),
             constant(HA_CLIENT, "HANDSHAKE_HEADER_SIZE", AutoSwitchHAClient.HANDSHAKE_HEADER_SIZE),
             constant(HA_CONNECTION, "EPOCH_ENTRY_SIZE", AutoSwitchHAConnection.EPOCH_ENTRY_SIZE),
             constant("store/logfile/DefaultMappedFile", "OS_PAGE_SIZE", DefaultMappedFile.OS_PAGE_SIZE),

@@ -17,8 +17,6 @@ public record RocketMqRelease(int major, int minor, int patch) implements Compar
 
     /** Names a behaviour that only some releases have. */
     public enum Trait {
-        /** A replication connection keeps sending under the epoch with which it began. */
-        EPOCH_FIXED_PER_CONNECTION(Span.BEFORE, 5, 3, 4),
         /** A consume queue grows by zeros when the disk does not take an entry. */
         QUEUE_GROWS_BY_FAILED_ENTRY(Span.BEFORE, 5, 4, 0),
         /** The thread that saves the metrics of transactions polls the wall clock. */

@@ -6,18 +6,12 @@ import static io.mqcontroller.agent.compat.HiddenAccess.set;
 
 import io.mqcontroller.agent.compat.CompatibilityTable.Hidden;
 import io.netty.handler.ssl.SslContext;
-import java.nio.ByteBuffer;
-import java.nio.channels.Selector;
-import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiFunction;
-import java.util.function.ObjIntConsumer;
-import java.util.function.UnaryOperator;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
 import org.apache.rocketmq.broker.subscription.SubscriptionGroupManager;
 import org.apache.rocketmq.broker.topic.TopicConfigManager;
@@ -28,16 +22,12 @@ import org.apache.rocketmq.remoting.common.TlsMode;
 import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
 import org.apache.rocketmq.store.ConsumeQueue;
 import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.FlushManager;
 import org.apache.rocketmq.store.MappedFileQueue;
 import org.apache.rocketmq.store.MessageStore;
 import org.apache.rocketmq.store.ha.HAConnection;
-import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient;
-import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
 import org.apache.rocketmq.store.ha.autoswitch.EpochFileCache;
-import org.apache.rocketmq.store.ha.io.AbstractHAReader;
-import org.apache.rocketmq.store.ha.io.HAWriteHook;
-import org.apache.rocketmq.store.ha.io.HAWriter;
 import org.apache.rocketmq.store.index.IndexService;
 import org.apache.rocketmq.store.queue.BatchConsumeQueue;
 import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
@@ -76,79 +66,9 @@ public final class StoreInternals {
         set(Hidden.CONNECTIONS, replication, new CopyOnWriteArrayList<HAConnection>());
     }
 
-    /** Sets the client that replicates the master's log, while there is no other. */
-    public static void replaceClient(AutoSwitchHAService replication, AutoSwitchHAClient client) {
-        set(Hidden.CLIENT, replication, client);
-    }
-
-    /** Gives a connection that is not started yet the slave's handshake, which was read from its socket before. */
-    public static void takeHandshake(
-            AutoSwitchHAConnection connection, long slaveId, boolean syncFromLastFile, boolean learner) {
-        set(Hidden.SLAVE_ID, connection, slaveId);
-        set(Hidden.FROM_LAST_FILE, connection, syncFromLastFile);
-        set(Hidden.LEARNER, connection, learner);
-        set(Hidden.HAS_HANDSHAKE, connection, true);
-    }
-
-    /** Replaces what a connection that is not started yet writes with. The factory gets the buffer of headers and the old hooks. */
-    @SuppressWarnings("unchecked") // The generic type of the field.
-    public static void replaceWriter(
-            HAConnection connection, BiFunction<ByteBuffer, List<HAWriteHook>, HAWriter> factory) {
-        Object sender = get(Hidden.SENDER, connection);
-        List<HAWriteHook> hooks = (List<HAWriteHook>) get(Hidden.WRITE_HOOKS, get(Hidden.SENDER_WRITER, sender));
-        set(Hidden.SENDER_WRITER, sender, factory.apply((ByteBuffer) get(Hidden.SENDER_HEADER, sender), hooks));
-    }
-
-    /** Wraps what a connection that is not started yet reads and writes with. */
-    public static void wrapStreams(
-            HAConnection connection, UnaryOperator<AbstractHAReader> reader, UnaryOperator<HAWriter> writer) {
-        Object receiver = get(Hidden.RECEIVER, connection);
-        set(Hidden.RECEIVER_READER, receiver, reader.apply((AbstractHAReader) get(Hidden.RECEIVER_READER, receiver)));
-        Object sender = get(Hidden.SENDER, connection);
-        set(Hidden.SENDER_WRITER, sender, writer.apply((HAWriter) get(Hidden.SENDER_WRITER, sender)));
-    }
-
-    public static void wakeSender(HAConnection connection) {
-        ((ServiceThread) get(Hidden.SENDER, connection)).wakeup();
-    }
-
-    /** Has the client tell the master where its log ends before it waits for what the master sends. */
-    public static void makeReportDue(AutoSwitchHAClient client) {
-        set(Hidden.LAST_WRITE, client, 0L);
-    }
-
-    /** Shows what the client has read, and how much is new, before it acts on it. Needed again after each {@code init}. */
-    public static void afterEachRead(AutoSwitchHAClient client, ObjIntConsumer<ByteBuffer> inspect) {
-        ByteBuffer read = (ByteBuffer) get(Hidden.READ_BUFFER, client);
-        ((AbstractHAReader) get(Hidden.READER, client)).registerHook(bytes -> inspect.accept(read, bytes));
-    }
-
-    /** Needed again after each {@code init}, and after {@link #afterEachRead}. */
-    public static void wrapReader(AutoSwitchHAClient client, UnaryOperator<AbstractHAReader> wrapper) {
-        set(Hidden.READER, client, wrapper.apply((AbstractHAReader) get(Hidden.READER, client)));
-    }
-
-    /** The socket of a client that has just connected. */
-    public static SocketChannel socketOf(AutoSwitchHAClient client) {
-        return (SocketChannel) get(Hidden.CLIENT_SOCKET, client);
-    }
-
-    /** Wraps what the client writes to its master with. Needed again after each {@code init}. */
-    public static void wrapWriter(AutoSwitchHAClient client, UnaryOperator<HAWriter> wrapper) {
-        set(Hidden.WRITER, client, wrapper.apply((HAWriter) get(Hidden.WRITER, client)));
-    }
-
-    /** Has the client record the next epoch that it is told, even if an earlier connection told the same: the log may be another. */
-    public static void forgetReceivedEpoch(AutoSwitchHAClient client) {
-        set(Hidden.RECEIVED_EPOCH, client, -1);
-    }
-
-    static ServiceThread flowMonitorOf(AutoSwitchHAClient client) {
-        return (ServiceThread) get(Hidden.FLOW_MONITOR, client);
-    }
-
-    static Selector selectorOf(AutoSwitchHAClient client) {
-        return (Selector) get(Hidden.SELECTOR, client);
+    /** Replaces what syncs the commit log, before the store is started. */
+    public static void replaceFlusher(DefaultMessageStore store, FlushManager flusher) {
+        set(Hidden.FLUSHER, store.getCommitLog(), flusher);
     }
 
     /** Sets how a port that is not open yet speaks TLS. Up to 5.3.2 it looks up the mode when it opens. */

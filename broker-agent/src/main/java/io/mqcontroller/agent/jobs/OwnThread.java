@@ -14,8 +14,10 @@ public enum OwnThread {
     ROLE_SWITCH("mqagent-switch"),
     SEND("mqagent-send"),
     SEND_DEADLINES("mqagent-deadlines"),
-    /** One for each unauthenticated connection to the replication port. A flood of them must not occupy a lane. */
-    HANDSHAKE("mqagent-handshake"),
+    /** One for each connection to the replication port, from its handshake to its end. A flood of them must not occupy a lane. */
+    REPLICATION_PORT("mqagent-port"),
+    /** Replicates the master's log. */
+    REPLICATION("mqagent-replicate"),
     /** Runs one of RocketMQ's services in place of that service's own thread, and takes its name. */
     SERVICE("mqagent-service"),
     SHUTDOWN("mqbroker-stop");

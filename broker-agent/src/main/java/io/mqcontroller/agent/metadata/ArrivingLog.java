@@ -1,6 +1,5 @@
 package io.mqcontroller.agent.metadata;
 
-import io.mqcontroller.agent.compat.WakeableHaClient;
 import java.util.Optional;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.store.ha.HAConnectionState;
@@ -9,6 +8,15 @@ import org.jspecify.annotations.NullMarked;
 /** Tells whether the commit log of one master is arriving at this broker, and how far it has got. */
 @NullMarked
 public record ArrivingLog(BrokerController broker, String masterAddress) implements FollowedLog {
+    /** Adds to RocketMQ's view of the client that replicates the commit log. */
+    public interface Client {
+        /** The newest epoch of the master's last handshake, or of the log here. */
+        int newestKnownEpoch();
+
+        /** When the master last sent something, by the monotonic clock. RocketMQ's timestamp is of the wall clock, which can jump. */
+        long lastReadMs();
+    }
+
     @Override
     public boolean isReplicating() {
         return transfer().isPresent();
@@ -16,7 +24,7 @@ public record ArrivingLog(BrokerController broker, String masterAddress) impleme
 
     @Override
     public int newestKnownEpoch() {
-        return transfer().map(WakeableHaClient::newestKnownEpoch).orElse(-1);
+        return transfer().map(Client::newestKnownEpoch).orElse(-1);
     }
 
     @Override
@@ -26,13 +34,13 @@ public record ArrivingLog(BrokerController broker, String masterAddress) impleme
 
     /** When the master last sent something of its commit log, or a heartbeat; empty without a connection. */
     public Optional<Long> replicatedAtMs() {
-        return transfer().map(WakeableHaClient::lastReadMs);
+        return transfer().map(Client::lastReadMs);
     }
 
-    private Optional<WakeableHaClient> transfer() {
+    private Optional<Client> transfer() {
         return Optional.ofNullable(broker.getMessageStore().getHaService().getHAClient())
                 .filter(client -> client.getCurrentState() == HAConnectionState.TRANSFER
                         && masterAddress.equals(client.getMasterAddress()))
-                .map(WakeableHaClient.class::cast);
+                .map(Client.class::cast);
     }
 }

@@ -1,115 +1,105 @@
 package io.mqcontroller.agent.replication;
 
-import io.mqcontroller.agent.compat.DispatcherLoop;
-import io.mqcontroller.agent.compat.StoreInternals;
-import io.mqcontroller.agent.compat.WakeableHaClient;
 import io.mqcontroller.agent.config.AgentStoreConfig;
 import io.mqcontroller.agent.core.reports.ReplicationEncryption.ToMaster;
 import io.mqcontroller.agent.core.reports.Work;
 import io.mqcontroller.agent.jobs.FirstRetries;
 import io.mqcontroller.agent.log.CopyCheck;
-import io.mqcontroller.agent.log.LogRanges;
+import io.mqcontroller.agent.metadata.ArrivingLog;
 import io.mqcontroller.agent.metadata.tables.TopicGuard;
 import io.mqcontroller.agent.peers.authentication.ReplicaAuthenticator;
 import io.mqcontroller.agent.peers.authentication.SlaveAuthentication;
+import io.mqcontroller.agent.peers.authentication.SlaveHandshake;
 import io.mqcontroller.agent.peers.tls.Link;
-import io.mqcontroller.agent.peers.tls.ReplicationTls;
-import io.mqcontroller.agent.replication.SyncedConfirmations.Confirmation;
 import io.mqcontroller.agent.runtime.Clock;
 import java.io.IOException;
-import java.net.SocketAddress;
+import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
-import javax.net.ssl.SSLException;
+import java.util.stream.Stream;
 import org.apache.rocketmq.common.utils.NetworkUtil;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.remoting.common.RemotingHelper;
 import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.config.MessageStoreConfig;
+import org.apache.rocketmq.store.ha.HAClient;
 import org.apache.rocketmq.store.ha.HAConnectionState;
-import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
-import org.apache.rocketmq.store.ha.io.HAWriter;
 
 /**
- * RocketMQ's client that copies the master's log, made to begin at once, to confirm only what is whole and, with {@code SYNC_FLUSH},
- * synced, and to survive a full disk. The log is mapped into memory: touching a page for which there is no room throws an error that is
- * no exception, and RocketMQ's thread would end by it, without closing its connection, and never be started again.
+ * Replicates the master's commit log, in RocketMQ's protocol. It aligns the log before each connection, and confirms only what is intact
+ * and, with {@code SYNC_FLUSH}, synced. It survives a full disk: touching a mapped page for which there is no space throws an error that is
+ * no exception.
  */
-public class AgentHaClient extends WakeableHaClient {
+public final class AgentHaClient implements HAClient, ArrivingLog.Client {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
+    private static final Logger STORE_LOG = LoggerFactory.getLogger("RocketmqStore");
 
     /** Time for a master to notice that its disk has failed. From then on it takes nobody out of the SyncStateSet. */
-    private static final long STAYS_CONNECTED_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long STAYS_CONNECTED_MS = 5_000;
 
     private static final long LOOK_MS = 100;
 
-    /** As RocketMQ's own interval between attempts. */
-    private static final long CONNECT_WARNING_MS = 5_000;
+    /** As RocketMQ's interval between attempts. The role wakes the client sooner. */
+    private static final long RETRY_MS = 5_000;
 
     /** The master closes the connection of a silent slave. */
     private static final long MAX_PAUSE_MS = 2_000;
 
-    private static final long TLS_TIMEOUT_MS = 10_000;
-
+    private final ConfirmedHaService service;
     private final DefaultMessageStore store;
     private final EpochFile epochs;
     private final SlaveLogPreparation preparation;
     private final StoreReserve reserve;
     private final BooleanSupplier inSyncStateSet;
+    private final TopicGuard topics;
+    private final ClientThread thread = new ClientThread();
+    private final ByteBuffer buffer = ByteBuffer.allocate(FrameHeader.MAX_FRAME_BYTES);
+    private final TransferRate rate = new TransferRate();
     private volatile LongSupplier heardMasterEnd = () -> 0;
     private volatile BooleanSupplier dispensable = () -> false;
-    private final TopicGuard topics;
-    private final SlaveAuthentication authentication;
-    private final Supplier<ReplicaAuthenticator> rules;
-    /** Empty unless the present connection is encrypted. */
-    private volatile Optional<Link> encrypted = Optional.empty();
+    private volatile long brokerId;
 
     private volatile Assigned assigned = new Assigned(0, "", "");
     /** As {@link #assigned}, with the master's own word where the controllers know no replication address. */
     private volatile Assigned expected = assigned;
 
-    private volatile HaHandshake handshake;
-    /** Empty before the handshake of a connection is over. */
-    private Optional<CopyCheck> copied = Optional.empty();
+    /** RocketMQ's copies of the master's addresses; null: none. Name servers and clients can replace them. */
+    private volatile String routedAddress;
 
-    /** Empty then, too, and always without {@code SYNC_FLUSH}. */
-    private Optional<SyncedConfirmations> synced = Optional.empty();
+    private volatile String routedHaAddress;
 
-    private long connectedNanos;
+    private volatile HAConnectionState state = HAConnectionState.READY;
+    private volatile Optional<Link> link = Optional.empty();
+    private volatile HaHandshake handshake = new HaHandshake(List.of(), 0);
+    private volatile long lastReadMs = Clock.monotonicMs();
+    private volatile long lastWriteMs = lastReadMs;
+
     /** Begins when the first bytes of a connection have come, because an empty log does not know where the master's begins. */
     private volatile Optional<BulkCopy> bulk = Optional.empty();
 
     private boolean wasFarBehind;
-    private long endAtHandshake;
-    private volatile FirstRetries retries = new FirstRetries();
 
     private record Assigned(long id, String address, String haAddress) {}
 
     AgentHaClient(
-            AutoSwitchHAService service,
-            DefaultMessageStore store,
+            ConfirmedHaService service,
             EpochFile epochs,
-            Long brokerId,
             SlaveLogPreparation preparation,
             BooleanSupplier inSyncStateSet,
-            TopicGuard topics,
-            SlaveAuthentication authentication,
-            Supplier<ReplicaAuthenticator> rules)
-            throws IOException {
-        super(service, store, epochs, brokerId);
-        this.store = store;
+            TopicGuard topics) {
+        this.service = service;
         this.epochs = epochs;
         this.preparation = preparation;
         this.inSyncStateSet = inSyncStateSet;
         this.topics = topics;
-        this.authentication = authentication;
-        this.rules = rules;
+        store = service.getDefaultMessageStore();
         reserve = new StoreReserve(store);
     }
 
@@ -119,17 +109,85 @@ public class AgentHaClient extends WakeableHaClient {
         dispensable = () -> !inSyncStateSet.getAsBoolean() && groupHasItsMinimum.getAsBoolean();
     }
 
-    /** RocketMQ warns of each failure, so the quick retries happen here. A client that is stopped has not failed. */
+    /** Ends the present replication, and begins that from this master as soon as its replication address is known. */
+    void follow(String masterAddress, long ownId) {
+        shutdown();
+        brokerId = ownId;
+        routedAddress = masterAddress;
+        routedHaAddress = null;
+        start();
+    }
+
+    /**
+     * Sets the master as the controllers have named it; an empty address is not known. These addresses overrule RocketMQ's copies,
+     * because another log would make this slave truncate its own.
+     */
+    public void assign(long id, String address, String haAddress) {
+        assigned = new Assigned(id, address, haAddress);
+        expected = assigned;
+    }
+
     @Override
-    public boolean connectMaster() throws IOException {
-        long beganNanos = System.nanoTime();
-        while (!isStopped() && !connectOnce()) {
-            if (Clock.msSince(beganNanos) >= CONNECT_WARNING_MS) {
-                return false;
+    public void start() {
+        state = HAConnectionState.READY;
+        thread.start(this::run);
+    }
+
+    /** Returns when nothing more is appended. */
+    @Override
+    public void shutdown() {
+        thread.stop(this::closeMaster);
+    }
+
+    /** Ends the client permanently. */
+    void close() {
+        shutdown();
+        thread.close();
+    }
+
+    boolean isStopped() {
+        return thread.isStopped();
+    }
+
+    private void run() {
+        FirstRetries retries = new FirstRetries();
+        long quietSinceMs = Clock.monotonicMs();
+        while (!isStopped()) {
+            String failure = "the master does not lead yet, or the logs cannot be aligned";
+            try {
+                truncateHalfMessage();
+                if (connectOnce()) {
+                    truncateToHandshake();
+                    retries.onSuccess();
+                    replicate(link.orElseThrow());
+                }
+            } catch (IOException e) {
+                failure = e.toString();
+            } catch (RuntimeException | Error e) {
+                failure = e.toString();
+                STORE_LOG.warn("replication from " + getHaMasterAddress() + " has failed, and will be restarted", e);
             }
-            waitForRunning(CONNECT_WARNING_MS);
+            if (state == HAConnectionState.TRANSFER) {
+                STORE_LOG.info("replication from {} has ended: {}", getHaMasterAddress(), failure);
+                quietSinceMs = Clock.monotonicMs();
+            } else if (Clock.monotonicMs() - quietSinceMs >= RETRY_MS && !isStopped()) {
+                STORE_LOG.warn("the connect to master {} failed: {}", getHaMasterAddress(), failure);
+                quietSinceMs = Clock.monotonicMs();
+            }
+            closeMaster();
+            link = Optional.empty();
+            state = HAConnectionState.READY;
+            // What has arrived may not be synced yet.
+            store.getCommitLog().getFlushManager().wakeUpFlush();
+            thread.pause(retries.nextPauseMs(RETRY_MS));
         }
-        return true;
+    }
+
+    private void truncateHalfMessage() {
+        long end = service.truncateInvalidMsg();
+        if (end >= 0) {
+            epochs.truncateSuffixByOffset(end);
+        }
     }
 
     /** Connects only when the log agrees with the master's. */
@@ -140,19 +198,10 @@ public class AgentHaClient extends WakeableHaClient {
         return known
                 && !store.isShutdown()
                 && !reserve.isReached()
-                && interruptibly(() -> preparation.awaitPlan(master))
+                && thread.interruptibly(() -> preparation.awaitPlan(master))
                 && (inSyncStateSet.getAsBoolean() || !preparation.postponesTruncation(this::replicates))
                 && (preparation.prepare(master) || preparation.mustGoByEpochs(this::replicates))
-                && connectLink(now.id(), getHaMasterAddress());
-    }
-
-    /**
-     * Sets the master as the controllers have named it; an empty address is not known. Name servers and clients can replace
-     * RocketMQ's copies of the addresses, and another log would make this slave truncate its own.
-     */
-    public void assign(long id, String address, String haAddress) {
-        assigned = new Assigned(id, address, haAddress);
-        expected = assigned;
+                && thread.interruptibly(() -> confirmHaAddress() && shakeHands(now));
     }
 
     /**
@@ -167,143 +216,151 @@ public class AgentHaClient extends WakeableHaClient {
         }
         String earlier = expected.address().equals(now.address()) ? expected.haAddress() : "";
         try {
-            Optional<String> named = rules.get().replicationAddressOf(now.address());
+            Optional<String> named = service.authenticator().replicationAddressOf(now.address());
             if (named.filter(String::isEmpty).isPresent()) {
                 return false;
             }
             expected = new Assigned(now.id(), now.address(), named.orElse(earlier));
+            return true;
         } catch (InterruptedException stopped) {
             return false;
         }
-        if (!expected.haAddress().isEmpty()) {
-            updateHaMasterAddress(expected.haAddress());
+    }
+
+    private boolean shakeHands(Assigned aligned) throws IOException {
+        String address = getHaMasterAddress();
+        // The address must be that of the master with which the log was aligned, and the controllers must have named
+        // that master.
+        if (address == null || aligned.address().isEmpty() || !aligned.address().equals(assigned.address())) {
+            return false;
         }
-        return true;
+        state = HAConnectionState.HANDSHAKE;
+        ReplicaAuthenticator rules = service.authenticator();
+        MessageStoreConfig config = store.getMessageStoreConfig();
+        SlaveAuthentication.Accepted accepted = service.authentication()
+                .connect(
+                        address,
+                        rules.tlsOfMaster(aligned.id(), preparation.masterTls()),
+                        new SlaveHandshake(brokerId, config.isSyncFromLastFile(), config.isAsyncLearner(), false),
+                        config.getHaHousekeepingInterval());
+        link = Optional.of(accepted.link());
+        handshake = HaHandshake.read(accepted.header(), accepted.link());
+        // Checked after the link is published: a stop has either closed it, or shows here.
+        return !isStopped();
     }
 
-    private boolean isConnectedAsAssigned() throws IOException {
-        String named = assigned.haAddress();
-        String haAddress = named.isEmpty() ? expected.haAddress() : named;
-        return haAddress.isEmpty()
-                || NetworkUtil.string2SocketAddress(haAddress)
-                        .equals(StoreInternals.socketOf(this).getRemoteAddress());
+    /** Aligns by epochs, as an unmodified slave does. Usually the preparation has left nothing to truncate. */
+    private void truncateToHandshake() throws ProtocolException {
+        long end = store.getMaxPhyOffset();
+        Optional<Long> common = epochs.starts().isEmpty() ? Optional.of(end) : epochs.agreesUntil(end, handshake);
+        long keep = common.filter(offset -> offset >= end || store.isOffsetAligned(offset))
+                .orElseThrow(() -> new ProtocolException("the epochs " + epochs.starts() + " and the master's "
+                        + handshake.epochs() + " name no common message"));
+        preparation.saveAndTruncate(keep, OptionalLong.of(keep));
     }
 
-    private boolean connectLink(long masterId, String address) throws IOException {
-        ReplicationTls tls = rules.get().tls();
-        encrypted = Optional.empty();
-        try {
-            boolean encrypts = tls.appliesTo(rules.get().tlsOfMaster(masterId, preparation.masterTls()));
-            if (interruptibly(this::confirmHaAddress)
-                    && super.connectMaster()
-                    && isConnectedAsAssigned()
-                    && (!encrypts || interruptibly(() -> encrypt(tls, address)))) {
-                return true;
-            }
-        } catch (SSLException e) {
-            authentication.onTlsFailure(e);
-        } catch (IOException e) {
-            LOG.debug("agent: the TLS handshake with " + address + " did not finish", e);
-        }
-        closeMaster();
-        return false;
+    private void replicate(Link connected) throws IOException {
+        bulk = Optional.empty();
+        connected.prepareForReplication();
+        LogReceiver receiver = new LogReceiver(store, epochs, connected, buffer, new Rules());
+        // The report covers no message of the master's next epoch, so the master need not wait until that epoch is
+        // recorded.
+        receiver.report();
+        epochs.beforeCopying(store.getMaxPhyOffset(), handshake.epochs());
+        lastReadMs = Clock.monotonicMs();
+        state = HAConnectionState.TRANSFER;
+        STORE_LOG.info("replicating from {}; the log ends at {}", getHaMasterAddress(), store.getMaxPhyOffset());
+        receiver.run();
     }
 
-    private boolean encrypt(ReplicationTls tls, String address) throws IOException {
-        Link link = new Link(StoreInternals.socketOf(this), TLS_TIMEOUT_MS);
-        encrypted = Optional.of(link);
-        tls.connect(link, address);
-        link.prepareForReplication();
-        return true;
-    }
+    /** Applies this slave's rules to one connection. */
+    private final class Rules implements LogReceiver.Slave {
+        private final CopyCheck copied = new CopyCheck(store, topics::onReceived);
+        private long endAtHandshake = store.getMaxPhyOffset();
 
-    /** The closed link stays in place until the next connection, so that no late write leaves in plaintext. */
-    @Override
-    public void closeMaster() {
-        super.closeMaster();
-        encrypted.ifPresent(Link::close);
-    }
-
-    @Override
-    public int newestKnownEpoch() {
-        return Math.max(handshake.lastEpoch(), epochs.lastEpoch());
-    }
-
-    /** For any thread. */
-    ToMaster linkState() {
-        if (isStopped() || getCurrentState() != HAConnectionState.TRANSFER) {
-            return ToMaster.NONE;
-        }
-        return encrypted.isPresent() ? ToMaster.TLS : ToMaster.PLAINTEXT;
-    }
-
-    @Override
-    public void init() throws IOException {
-        super.init();
-        retries = new FirstRetries();
-        StoreInternals.afterEachRead(this, (read, bytes) -> {
+        @Override
+        public void onRead(int bytes) {
             if (bytes > 0) {
-                onBytesRead();
+                lastReadMs = Clock.monotonicMs();
+                rate.add(bytes, lastReadMs);
+                limitRate();
             }
-            synced.ifPresent(confirmations -> confirmations.afterRead(bytes));
             if (store.isShutdown()) {
-                // It drops appends from now on, and the master's sends would wait for as long as it stays connected.
+                // The master's sends would wait for as long as it stays connected.
                 throw new IllegalStateException("the store is closing; replication ends");
             }
-            if (reserve.isReached()) {
+            if (bytes > 0 && reserve.isReached()) {
                 throw new IllegalStateException("the disk is almost full; replication resumes when space is available");
             }
-            if (getCurrentState() == HAConnectionState.TRANSFER) {
-                limitRate();
-            } else if (getCurrentState() == HAConnectionState.HANDSHAKE) {
-                authentication.onRead(read);
-                HaHandshake.parse(read).ifPresentOrElse(this::onHandshake, this::giveUpIfOverdue);
+        }
+
+        /** A group that lacks this slave to accept writes gets it as fast as possible. */
+        private void limitRate() {
+            long end = store.getMaxPhyOffset();
+            long nowMs = lastReadMs;
+            if (end > endAtHandshake) {
+                endAtHandshake = Long.MAX_VALUE;
+                bulk = Optional.of(new BulkCopy(end, masterEnd(), nowMs));
             }
-        });
-        LinkStreams streams = new LinkStreams(() -> encrypted);
-        StoreInternals.wrapReader(this, streams::reader);
-        StoreInternals.wrapWriter(this, streams::writer);
-        StoreInternals.wrapWriter(this, writer -> new HAWriter() {
-            @Override
-            public boolean write(SocketChannel channel, ByteBuffer frame) throws IOException {
-                // The client uses its buffer again.
-                ByteBuffer copy =
-                        ByteBuffer.allocate(frame.remaining()).put(frame).flip();
-                if (getCurrentState() == HAConnectionState.HANDSHAKE) {
-                    return writer.write(channel, authentication.inPlaceOf(copy));
+            wasFarBehind |= uncopiedBytes() >= BulkCopy.MIN_BYTES;
+            if (wasFarBehind && inSyncStateSet.getAsBoolean()) {
+                wasFarBehind = false;
+                // RocketMQ's period of a minute has covered gigabytes.
+                ((AgentStoreConfig) store.getMessageStoreConfig()).requestQueueSync();
+            }
+            if (bulk.isPresent()) {
+                long limit = dispensable.getAsBoolean()
+                        ? store.getMessageStoreConfig().getMaxHaTransferByteInSecond()
+                        : Long.MAX_VALUE;
+                long pauseMs = bulk.get().pauseMs(end, masterEnd(), limit, nowMs);
+                if (pauseMs > 0) {
+                    thread.pause(Math.min(pauseMs, MAX_PAUSE_MS));
                 }
-                return pass(() -> writer.write(channel, copy));
             }
-        });
-    }
-
-    @Override
-    protected void waitForRunning(long ms) {
-        super.waitForRunning(retries.nextPauseMs(ms));
-    }
-
-    /** A group that lacks this slave to accept writes gets it as fast as possible. */
-    private void limitRate() {
-        long end = store.getMaxPhyOffset();
-        long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-        if (end > endAtHandshake) {
-            endAtHandshake = Long.MAX_VALUE;
-            bulk = Optional.of(new BulkCopy(end, masterEnd(), nowMs));
         }
-        wasFarBehind |= uncopiedBytes() >= BulkCopy.MIN_BYTES;
-        if (wasFarBehind && inSyncStateSet.getAsBoolean()) {
-            wasFarBehind = false;
-            // RocketMQ's period of a minute has covered gigabytes.
-            ((AgentStoreConfig) store.getMessageStoreConfig()).requestQueueSync();
-        }
-        if (bulk.isPresent()) {
-            long limit = dispensable.getAsBoolean()
-                    ? store.getMessageStoreConfig().getMaxHaTransferByteInSecond()
-                    : Long.MAX_VALUE;
-            long pauseMs = bulk.get().pauseMs(end, masterEnd(), limit, nowMs);
-            if (pauseMs > 0) {
-                super.waitForRunning(Math.min(pauseMs, MAX_PAUSE_MS));
+
+        /**
+         * Cuts off a torn message that has just come. Confirmed, it would be acknowledged; and were this slave elected, its next start
+         * would cut off all that followed. A master that stays goes on without this slave, which then copies the log as it is.
+         */
+        @Override
+        public void check() throws IOException {
+            if (!inSyncStateSet.getAsBoolean()) {
+                // The master counts this slave before the slave learns of it, but admits it only beyond this offset.
+                copied.skipUntil(handshake.logEnd());
             }
+            OptionalLong torn = copied.firstTorn();
+            if (torn.isPresent()) {
+                LOG.warn(
+                        "agent: the message at {} that came from {} is corrupt and was rejected; check the"
+                                + " disks of both brokers",
+                        torn.getAsLong(),
+                        getMasterAddress());
+                StoreTruncation.cut(store, torn.getAsLong());
+                stayConnected();
+                throw new IOException("a message is corrupt");
+            }
+        }
+
+        private void stayConnected() {
+            long beganMs = Clock.monotonicMs();
+            while (!isStopped()
+                    && inSyncStateSet.getAsBoolean()
+                    && Clock.monotonicMs() - beganMs < STAYS_CONNECTED_MS) {
+                thread.pause(LOOK_MS);
+            }
+        }
+
+        @Override
+        public void awaitTopics() throws IOException {
+            if (!topics.awaitTopics()) {
+                throw new IOException("the topics of new messages could not be fetched");
+            }
+        }
+
+        @Override
+        public void onReported() {
+            lastWriteMs = Clock.monotonicMs();
         }
     }
 
@@ -313,10 +370,7 @@ public class AgentHaClient extends WakeableHaClient {
 
     /** The lag of a slave that replicates outside the SyncStateSet; otherwise 0. For any thread. */
     long uncopiedBytes() {
-        return !isStopped()
-                        && getCurrentState() == HAConnectionState.TRANSFER
-                        && bulk.isPresent()
-                        && !inSyncStateSet.getAsBoolean()
+        return getCurrentState() == HAConnectionState.TRANSFER && bulk.isPresent() && !inSyncStateSet.getAsBoolean()
                 ? Math.max(0, masterEnd() - store.getMaxPhyOffset())
                 : 0;
     }
@@ -327,99 +381,18 @@ public class AgentHaClient extends WakeableHaClient {
                 : Optional.empty();
     }
 
-    /** Lets a frame go to the master, now or later; false ends the connection. */
-    private boolean pass(Confirmation frame) throws IOException {
-        new FlushPositionRepair(store).run();
-        if (store.getReputFromOffset() < store.getMaxPhyOffset()) {
-            DispatcherLoop.announceAppend(store);
-        }
-        return copied.map(this::mayConfirm).orElse(true)
-                && (synced.isPresent() ? synced.get().offer(frame) : frame.send());
-    }
-
-    /**
-     * Cuts off a torn message that has just come. Confirmed, it would be acknowledged; and were this slave elected, its next start would
-     * cut off all that followed. A master that stays goes on without this slave, which then copies the log as it is.
-     */
-    private boolean mayConfirm(CopyCheck check) {
-        if (!inSyncStateSet.getAsBoolean()) {
-            // The master counts this slave before the slave learns of it, but admits it only beyond this offset.
-            check.skipUntil(handshake.logEnd());
-        }
-        OptionalLong torn = check.firstTorn();
-        if (torn.isPresent()) {
-            LOG.warn(
-                    "agent: the message at {} that came from {} is corrupt and was rejected; check the"
-                            + " disks of both brokers",
-                    torn.getAsLong(),
-                    getMasterAddress());
-            StoreTruncation.cut(store, torn.getAsLong());
-            stayConnected();
-        }
-        return torn.isEmpty() && topics.awaitTopics();
-    }
-
-    private void stayConnected() {
-        long beganNanos = System.nanoTime();
-        while (!isStopped()
-                && inSyncStateSet.getAsBoolean()
-                && System.nanoTime() - beganNanos < STAYS_CONNECTED_NANOS) {
-            waitForRunning(LOOK_MS);
-        }
-    }
-
-    /** RocketMQ ends a silent connection only after its handshake. What is thrown ends this one. */
-    private void giveUpIfOverdue() {
-        long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - connectedNanos);
-        if (waitedMs > store.getMessageStoreConfig().getHaHousekeepingInterval()) {
-            throw new IllegalStateException(
-                    getHaMasterAddress() + " has not responded to the handshake for " + waitedMs + " ms; reconnecting");
-        }
-    }
-
-    /** Cuts the log where RocketMQ is about to, which then finds nothing to cut. What is thrown ends the connection. */
-    private void onHandshake(HaHandshake master) {
-        authentication.clearProblem();
-        handshake = master;
-        long end = store.getMaxPhyOffset();
-        long keep =
-                epochs.agreesUntil(end, master).filter(store::isOffsetAligned).orElse(end);
-        preparation.saveAndTruncate(keep, OptionalLong.of(keep));
-    }
-
-    /**
-     * Tells the master at once from where on to send. RocketMQ does so only with the next heartbeat, up to a second
-     * later, and by then a slave whose connection was broken for a moment has left the SyncStateSet.
-     */
-    @Override
-    public void changeCurrentState(HAConnectionState state) {
-        super.changeCurrentState(state);
-        if (state == HAConnectionState.HANDSHAKE) {
-            authentication.onConnected();
-            connectedNanos = System.nanoTime();
-            copied = Optional.empty();
-            synced = Optional.empty();
-            bulk = Optional.empty();
-        } else if (state == HAConnectionState.TRANSFER) {
-            retries.onSuccess();
-            if (store.isSyncDiskFlush()) {
-                LogRanges log = new LogRanges(store);
-                synced = Optional.of(new SyncedConfirmations(log.surelySyncedUntil(), log::end, log::sync));
-            }
-            // Not sooner: in its handshake 5.3 removes an epoch that begins where the log ends.
-            epochs.beforeCopying(store.getMaxPhyOffset(), handshake.epochs());
-            endAtHandshake = store.getMaxPhyOffset();
-            copied = Optional.of(new CopyCheck(store, topics::onReceived));
-            StoreInternals.forgetReceivedEpoch(this);
-            StoreInternals.makeReportDue(this);
-        }
+    /** For any thread. */
+    ToMaster linkState() {
+        return link.filter(_ -> getCurrentState() == HAConnectionState.TRANSFER)
+                .map(present -> present.isEncrypted() ? ToMaster.TLS : ToMaster.PLAINTEXT)
+                .orElse(ToMaster.NONE);
     }
 
     private boolean replicates() {
-        SocketAddress address = NetworkUtil.string2SocketAddress(getHaMasterAddress());
         try {
-            return interruptibly(() -> {
-                try (SocketChannel channel = RemotingHelper.connect(address, 500)) {
+            return thread.interruptibly(() -> {
+                try (SocketChannel channel =
+                        RemotingHelper.connect(NetworkUtil.string2SocketAddress(getHaMasterAddress()), 500)) {
                     return channel != null;
                 }
             });
@@ -429,15 +402,79 @@ public class AgentHaClient extends WakeableHaClient {
     }
 
     @Override
-    public void run() {
-        while (!isStopped()) {
-            try {
-                super.run();
-                return;
-            } catch (InternalError noRoom) {
-                LOG.warn("agent: the commit log could not be read or written; restarting replication", noRoom);
-                closeMasterAndWait();
-            }
+    public int newestKnownEpoch() {
+        return Math.max(handshake.lastEpoch(), epochs.lastEpoch());
+    }
+
+    @Override
+    public long lastReadMs() {
+        return lastReadMs;
+    }
+
+    @Override
+    public void wakeup() {
+        thread.wakeUp();
+    }
+
+    @Override
+    public void closeMaster() {
+        link.ifPresent(Link::close);
+    }
+
+    @Override
+    public void updateMasterAddress(String address) {
+        routedAddress = address;
+    }
+
+    @Override
+    public void updateHaMasterAddress(String address) {
+        boolean changed = !Objects.equals(address, routedHaAddress);
+        routedHaAddress = address;
+        if (changed) {
+            wakeup();
         }
+    }
+
+    @Override
+    public String getMasterAddress() {
+        return routedAddress;
+    }
+
+    /** The controllers' word, else the master's, else the route's; null if there is none. */
+    @Override
+    public String getHaMasterAddress() {
+        return Stream.of(assigned.haAddress(), expected.haAddress(), routedHaAddress)
+                .filter(address -> address != null && !address.isEmpty())
+                .findFirst()
+                .orElse(null);
+    }
+
+    @Override
+    public long getLastReadTimestamp() {
+        return wallMsOf(lastReadMs);
+    }
+
+    @Override
+    public long getLastWriteTimestamp() {
+        return wallMsOf(lastWriteMs);
+    }
+
+    private static long wallMsOf(long monotonicMs) {
+        return System.currentTimeMillis() - (Clock.monotonicMs() - monotonicMs);
+    }
+
+    @Override
+    public HAConnectionState getCurrentState() {
+        return isStopped() ? HAConnectionState.SHUTDOWN : state;
+    }
+
+    @Override
+    public void changeCurrentState(HAConnectionState next) {
+        throw new UnsupportedOperationException("only the client's thread changes its state");
+    }
+
+    @Override
+    public long getTransferredByteInSecond() {
+        return rate.inLastSecond(Clock.monotonicMs());
     }
 }

@@ -2,9 +2,6 @@ package io.mqcontroller.agent.replication;
 
 import io.mqcontroller.agent.compat.DispatcherLoop;
 import io.mqcontroller.agent.compat.DispatcherStop;
-import io.mqcontroller.agent.compat.Feature;
-import io.mqcontroller.agent.compat.RocketMqRelease;
-import io.mqcontroller.agent.compat.RocketMqRelease.Trait;
 import io.mqcontroller.agent.compat.StoreInternals;
 import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.EpochHistory;
@@ -30,7 +27,6 @@ import io.mqcontroller.agent.runtime.ReplicatedState;
 import io.mqcontroller.agent.runtime.WorkMonitor;
 import io.mqcontroller.shared.broker.ReplicationTlsMode;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
@@ -47,10 +43,12 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
+import org.apache.rocketmq.remoting.protocol.body.HARuntimeInfo;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
+import org.apache.rocketmq.store.ha.HAClient;
 import org.apache.rocketmq.store.ha.HAConnection;
-import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection;
+import org.apache.rocketmq.store.ha.HAConnectionState;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
 import org.rocksdb.RocksDBException;
 
@@ -58,10 +56,11 @@ import org.rocksdb.RocksDBException;
  * Apache's replication service ({@code AutoSwitchHAService}), with the SyncStateSet that the agent gives it and no
  * other. Apache's own service takes a slave out of the set when its connection ends, before any controller has agreed
  * (5.5), or when the master is told to become a slave; a write that waits for that slave is then acknowledged, and lost
- * if the slave is elected. Here only {@link #commitBy} changes it.
+ * if the slave is elected. Here only {@link #commitBy} changes it. Both ends of a connection are the agent's, and speak RocketMQ's protocol.
  */
 public final class ConfirmedHaService extends AutoSwitchHAService {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
+    private static final Logger STORE_LOG = LoggerFactory.getLogger("RocketmqStore");
 
     /** Stands for the former members in RocketMQ's copy of the SyncStateSet. */
     private static final long FORMER_MEMBERS = -2;
@@ -89,6 +88,15 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     private SlaveLogPreparation preparation;
     private LogResidue residue;
 
+    /** Null until this broker has been a slave. */
+    private volatile AgentHaClient client;
+
+    /** Serializes the moves of a master's confirm offset, so that no older result overwrites a newer one. */
+    private final Object confirming = new Object();
+
+    /** See {@link #getLocalSyncStateSet}, which RocketMQ calls several times for each message. */
+    private volatile Set<Long> awaited = Set.of();
+
     /** The thread that is in {@link #changeToMaster}; null: none. */
     private volatile Thread promoting;
 
@@ -113,7 +121,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         StoreInternals.replaceConnections(this);
         super.init(store);
         groupTransferService = writes;
-        waitNotifyObject = new SenderWakeUps(() -> store.isTransientStorePoolEnable() && !writes.isEmpty());
+        waitNotifyObject = new SenderWakeUps(() -> connections().forEach(SlaveConnection::onAppended));
         acceptSocketService = new Acceptor(store.getMessageStoreConfig());
         // The load has cut what pointed behind the log, and nothing runs yet.
         StoreTruncation.eraseBehindQueues(store);
@@ -144,6 +152,14 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         authentication = rules.asSlave();
     }
 
+    public ReplicaAuthenticator authenticator() {
+        return authenticator;
+    }
+
+    SlaveAuthentication authentication() {
+        return authentication;
+    }
+
     /** @param size of the SyncStateSet, as far as this broker knows; must not block */
     public void learnMembersFrom(IntSupplier size) {
         members = size;
@@ -155,7 +171,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     }
 
     public void reportTo(WorkMonitor monitor, DefaultMessageStore store) {
-        monitor.watch(Work.COPY_LOG, () -> getHAClient() instanceof AgentHaClient client ? client.uncopiedBytes() : 0);
+        monitor.watch(Work.COPY_LOG, () -> client != null ? client.uncopiedBytes() : 0);
         // The dispatcher has no position before the store has started.
         monitor.watch(Work.DISPATCH, () -> store.isShutdown() ? 0 : store.dispatchBehindBytes());
         ReplicatedQueues.of(store).reportTo(monitor);
@@ -221,40 +237,36 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     }
 
     private void serve(Link link, SlaveHandshake handshake) throws IOException {
-        HAConnection connection = new AuthenticatedConnection(this, link, epochs, handshake, progressed);
-
-        if (Feature.JOINED_FRAMES.isAvailable()) {
-            FrameJoiner.addTo(connection);
-        }
-        if (link.isEncrypted()) {
-            link.prepareForReplication();
-            LinkStreams streams = new LinkStreams(() -> Optional.of(link));
-            StoreInternals.wrapStreams(connection, streams::reader, streams::writer);
-        }
-        // RocketMQ holds this lock while it ends all connections. It would miss one that is starting, or throw.
-        synchronized (connectionList) {
-            addConnection(connection);
-            try {
-                connection.start();
-            } catch (OutOfMemoryError noThread) {
-                removeConnection(connection);
-                connection.shutdown();
-                throw new IOException("no thread can be started for a slave", noThread);
+        Link.sizeBuffers(link.socket());
+        link.prepareForReplication();
+        SlaveConnection connection = new SlaveConnection(this, epochs, link, handshake);
+        addConnection(connection);
+        connectionCount.incrementAndGet();
+        try {
+            // Checked after the connection is listed: a shutdown has either closed it, or shows here.
+            if (!acceptSocketService.isStopped()) {
+                connection.run();
             }
+        } finally {
+            connectionCount.decrementAndGet();
+            removeConnection(connection);
         }
-        if (acceptSocketService.isStopped()) {
-            connection.shutdown();
-        }
+    }
+
+    /** Oldest first. A slave's broken connection may still stand before its new one. */
+    @SuppressWarnings("unchecked") // Only serve adds to it.
+    private List<SlaveConnection> connections() {
+        return (List<SlaveConnection>) (List<?>) connectionList;
+    }
+
+    boolean awaitsBufferedWrite() {
+        return getDefaultMessageStore().isTransientStorePoolEnable() && !writes.isEmpty();
     }
 
     public ReplicationEncryption encryption() {
         ReplicationTls tls = authenticator.tls();
         return new ReplicationEncryption(
-                tls.mode(),
-                getHAClient() instanceof AgentHaClient client
-                        ? client.linkState()
-                        : ReplicationEncryption.ToMaster.NONE,
-                tls.problem());
+                tls.mode(), client != null ? client.linkState() : ReplicationEncryption.ToMaster.NONE, tls.problem());
     }
 
     public ReplicationTlsMode tlsMode() {
@@ -263,8 +275,8 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
 
     /** Disconnects the replicas that the controllers no longer know. */
     public void disconnectRemovedSlaves() {
-        for (HAConnection connection : connectionList) {
-            if (authenticator.isRemoved(((AutoSwitchHAConnection) connection).getSlaveId())) {
+        for (SlaveConnection connection : connections()) {
+            if (authenticator.isRemoved(connection.slaveId())) {
                 connection.close();
             }
         }
@@ -276,7 +288,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
                 .problem()
                 .flatMap(Unfitness.Code.NO_ACCESS_TO_MASTER::because)
                 .or(preparation::problem)
-                .or(() -> getHAClient() instanceof AgentHaClient client
+                .or(() -> client != null
                         ? client.backlogProblem().flatMap(Unfitness.Code.LOG_NOT_REPLICATED::because)
                         : Optional.empty());
     }
@@ -335,6 +347,9 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     @Override
     public boolean changeToMaster(int masterEpoch) throws RocksDBException {
         DefaultMessageStore store = getDefaultMessageStore();
+        if (client != null) {
+            client.shutdown();
+        }
         epochs.coverFrom(store.getMinPhyOffset(), store.getMaxPhyOffset());
         promoting = Thread.currentThread();
         try {
@@ -350,9 +365,8 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
      */
     @Override
     public boolean changeToMasterWhenLastRoleIsMaster(int masterEpoch) {
-        // Up to 5.3.3 a connection sends on under the epoch with which it began; a slave without an agent would later
-        // cut off what it got. And no connection can send under an epoch that is forgotten.
-        if (RocketMqRelease.running().has(Trait.EPOCH_FIXED_PER_CONNECTION) || epochs.isFull()) {
+        // No connection can send under an epoch that is forgotten.
+        if (epochs.isFull()) {
             destroyConnections();
         }
         DefaultMessageStore store = getDefaultMessageStore();
@@ -363,29 +377,46 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         return super.changeToMasterWhenLastRoleIsMaster(masterEpoch);
     }
 
-    /** Becomes slave, with a client of the agent's: RocketMQ makes its own client only where there is none. */
+    /** Takes RocketMQ's steps, with the agent's client. */
     @Override
     public boolean changeToSlave(String masterAddress, int masterEpoch, Long slaveId) {
+        DefaultMessageStore store = getDefaultMessageStore();
         authentication.clearProblem();
-        if (getHAClient() == null) {
-            try {
-                AgentHaClient client = new AgentHaClient(
-                        this,
-                        getDefaultMessageStore(),
-                        epochs,
-                        slaveId,
-                        preparation,
-                        inSyncStateSet,
-                        topics,
-                        authentication,
-                        () -> authenticator);
-                client.paceBy(() -> masterEnd.getAsLong(), () -> members.getAsInt() >= minimum());
-                StoreInternals.replaceClient(this, client);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+        if (masterEpoch < epochs.lastEpoch()) {
+            STORE_LOG.warn("the master's epoch {} is older than this log's, {}", masterEpoch, epochs.lastEpoch());
+            return false;
         }
-        return super.changeToSlave(masterAddress, masterEpoch, slaveId);
+        destroyConnections();
+        if (store.isTransientStorePoolEnable()) {
+            waitingForAllCommit();
+            store.getTransientStorePool().setRealCommit(false);
+        }
+        if (client == null) {
+            AgentHaClient first = new AgentHaClient(this, epochs, preparation, inSyncStateSet, topics);
+            first.paceBy(() -> masterEnd.getAsLong(), () -> members.getAsInt() >= minimum());
+            client = first;
+        }
+        client.follow(masterAddress, slaveId);
+        store.setStateMachineVersion(masterEpoch);
+        return true;
+    }
+
+    @Override
+    public HAClient getHAClient() {
+        return client;
+    }
+
+    @Override
+    public void updateHaMasterAddress(String address) {
+        if (client != null) {
+            client.updateHaMasterAddress(address);
+        }
+    }
+
+    /** For {@code mqadmin haStatus}. */
+    @Override
+    public HARuntimeInfo getRuntimeInfo(long logEnd) {
+        return HaStatus.of(this, logEnd);
     }
 
     /**
@@ -424,6 +455,9 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     public void shutdown() {
         ReplicatedQueues.of(getDefaultMessageStore()).close();
         super.shutdown();
+        if (client != null) {
+            client.close();
+        }
         pending.close();
         preloader.close();
         DispatcherStop.atConfirmOffset(getDefaultMessageStore());
@@ -446,60 +480,73 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     }
 
     public synchronized void commitBy(CommitRule next) {
+        Set<Long> replicas = new HashSet<>(next.members());
+        if (next.withholds()) {
+            replicas.add(FORMER_MEMBERS);
+        }
         rule = next;
-        super.setSyncStateSet(next.members());
+        awaited = Set.copyOf(replicas);
+        updateConfirmOffset();
         writes.wakeup();
+    }
+
+    private void updateConfirmOffset() {
+        synchronized (confirming) {
+            getDefaultMessageStore().setConfirmOffset(computeConfirmOffset());
+        }
         DispatcherLoop.announceAppend(getDefaultMessageStore());
     }
 
-    /** RocketMQ calls this for each confirmation of a slave, after it has moved the confirm offset. */
-    @Override
-    public void notifyTransferSome(long offset) {
-        super.notifyTransferSome(offset);
+    /**
+     * Takes a slave's report, on the thread of its connection.
+     *
+     * @param first whether the slave has just aligned its log
+     * @param caughtUp whether it has all that the log held when it was last sent a frame
+     */
+    void onConfirmed(SlaveConnection slave, boolean first, boolean caughtUp) {
+        long confirmed = slave.getSlaveAckOffset();
+        boolean member = rule.members().contains(slave.slaveId());
+        if (member && slave.getCurrentState() == HAConnectionState.TRANSFER) {
+            updateConfirmOffset();
+        }
+        push2SlaveMaxOffset.accumulateAndGet(confirmed, Math::max);
         writes.complete();
-        DispatcherLoop.announceAppend(getDefaultMessageStore());
+        if (first
+                || (!member && caughtUp && confirmed >= getDefaultMessageStore().getConfirmOffset())) {
+            progressed.run();
+        }
     }
 
-    /** Counts only the newest connection of each slave: a broken one may still stand beside it. */
+    /** Counts only the newest connection of each slave. */
     private Map<Long, Long> confirmedOffsets() {
         Map<Long, Long> confirmed = new HashMap<>();
-        for (HAConnection connection : connectionList) {
-            confirmed.put(((AutoSwitchHAConnection) connection).getSlaveId(), connection.getSlaveAckOffset());
+        for (SlaveConnection connection : connections()) {
+            confirmed.put(connection.slaveId(), connection.getSlaveAckOffset());
         }
         return confirmed;
     }
 
-    /**
-     * Removes a connection, and nothing else. Apache's method (5.4 and later) also forgets the slave as a member of the
-     * set. When the slave was back, its acknowledgements would no longer move the confirm offset, and consumers would
-     * get nothing new.
-     */
+    /** Removes a connection, and nothing else. Apache's method also takes the slave out of the set. */
     @Override
     public void removeConnection(HAConnection connection) {
-        super.removeConnection(connection);
+        synchronized (connectionList) {
+            connectionList.remove(connection);
+        }
         if (!getDefaultMessageStore().isShutdown()) {
-            restoreMembers();
             progressed.run();
         }
-        // Both threads of a connection come here when they end, whatever has ended them.
-        if (connection instanceof AuthenticatedConnection authenticated) {
-            authenticated.closeLink();
-        }
-    }
-
-    private synchronized void restoreMembers() {
-        super.setSyncStateSet(rule.members());
     }
 
     /** The newest connection of each slave. */
+    public List<SlaveConnection> slaves() {
+        Map<Long, SlaveConnection> newest = new LinkedHashMap<>();
+        connections().forEach(connection -> newest.put(connection.slaveId(), connection));
+        return List.copyOf(newest.values());
+    }
+
     @Override
     public List<HAConnection> getConnectionList() {
-        Map<Long, HAConnection> newest = new LinkedHashMap<>();
-        synchronized (connectionList) {
-            connectionList.forEach(
-                    connection -> newest.put(((AutoSwitchHAConnection) connection).getSlaveId(), connection));
-        }
-        return List.copyOf(newest.values());
+        return List.copyOf(slaves());
     }
 
     /**
@@ -529,19 +576,24 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     /** With a set of one, RocketMQ lets consumers read the whole log. */
     @Override
     public Set<Long> getLocalSyncStateSet() {
-        CommitRule now = rule;
-        Set<Long> awaited = new HashSet<>(now.members());
-        if (now.withholds()) {
-            awaited.add(FORMER_MEMBERS);
-        }
         return awaited;
     }
 
+    /** The offset stays where it is while a member has reported nothing. */
     @Override
     public long computeConfirmOffset() {
-        // Before the check, because the set may shrink meanwhile.
-        long ofMembers = super.computeConfirmOffset();
-        return rule.withholds() ? getDefaultMessageStore().getConfirmOffsetDirectly() : ofMembers;
+        DefaultMessageStore store = getDefaultMessageStore();
+        long least = store.getMaxPhyOffset();
+        CommitRule now = rule;
+        Map<Long, Long> confirmed = confirmedOffsets();
+        for (long member : now.members()) {
+            long offset = member == brokerId ? Long.MAX_VALUE : confirmed.getOrDefault(member, 0L);
+            if (offset <= 0) {
+                return store.getConfirmOffsetDirectly();
+            }
+            least = Math.min(least, offset);
+        }
+        return now.withholds() ? store.getConfirmOffsetDirectly() : least;
     }
 
     /**
@@ -551,23 +603,5 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     @Override
     public int inSyncReplicasNums(long masterPutWhere) {
         return Math.max(rule.members().size(), minimum());
-    }
-
-    /** RocketMQ would log each confirmation of a slave that has caught up, for as long as that slave backs off. */
-    @Override
-    public void maybeExpandInSyncStateSet(Long slaveId, long confirmed) {
-        if (!rule.members().contains(slaveId)
-                && confirmed >= getDefaultMessageStore().getConfirmOffset()) {
-            progressed.run();
-        }
-    }
-
-    /**
-     * Takes the set that Apache's broker would propose to its controller. The agent has rules of its own, and only
-     * looks at its slaves sooner.
-     */
-    @Override
-    public void notifySyncStateSetChanged(Set<Long> proposed) {
-        progressed.run();
     }
 }

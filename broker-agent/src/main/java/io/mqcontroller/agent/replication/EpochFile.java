@@ -17,47 +17,59 @@ final class EpochFile extends EpochFileCache {
     /** From the last handshake, until the next epoch begins. */
     private volatile List<EpochHistory.Start> mastersEpochs = List.of();
 
-    private volatile Optional<EpochHistory.Start> newest = Optional.empty();
+    private volatile List<EpochHistory.Start> published = List.of();
 
     EpochFile(String path) {
         super(path);
     }
 
     /**
-     * The newest epoch after the last finished change. Never blocks. RocketMQ's getters wait while the file is written, and that write
+     * The epochs after the last finished change. Never blocks. RocketMQ's getters wait while the file is written, and that write
      * waits for the directory sync of any metadata file, because both lock {@code MixAll}.
      */
-    Optional<EpochHistory.Start> newest() {
-        return newest;
+    List<EpochHistory.Start> starts() {
+        return published;
     }
 
-    private synchronized void publishNewest() {
-        newest = Optional.ofNullable(lastEntry()).map(EpochFile::start);
+    /** Never blocks either. */
+    Optional<EpochHistory.Start> newest() {
+        List<EpochHistory.Start> starts = published;
+        return starts.isEmpty() ? Optional.empty() : Optional.of(starts.getLast());
+    }
+
+    private synchronized void publish() {
+        published = starts(getAllEntries());
     }
 
     @Override
     public boolean initCacheFromFile() {
         boolean read = super.initCacheFromFile();
-        publishNewest();
+        publish();
         return read;
     }
 
     @Override
     public void initCacheFromEntries(List<EpochEntry> entries) {
         super.initCacheFromEntries(entries);
-        publishNewest();
+        publish();
     }
 
     @Override
     public void truncateSuffixByEpoch(int epoch) {
         super.truncateSuffixByEpoch(epoch);
-        publishNewest();
+        publish();
     }
 
     @Override
     public void truncateSuffixByOffset(long offset) {
         super.truncateSuffixByOffset(offset);
-        publishNewest();
+        publish();
+    }
+
+    @Override
+    public void truncatePrefixByOffset(long offset) {
+        super.truncatePrefixByOffset(offset);
+        publish();
     }
 
     @Override

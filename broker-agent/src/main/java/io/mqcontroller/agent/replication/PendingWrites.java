@@ -10,6 +10,7 @@ import java.util.Queue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
@@ -19,7 +20,7 @@ import org.apache.rocketmq.store.PutMessageStatus;
 import org.apache.rocketmq.store.ha.GroupTransferService;
 
 /**
- * Holds the writes that wait for slaves, and completes them on the thread that reads a slave's confirmation. RocketMQ wakes another
+ * Holds the writes that wait for slaves, or for the disk, and completes them on the thread that learns of the progress. RocketMQ wakes another
  * thread twice for each write, and notices a second slave's confirmation only by polling.
  *
  * <p>This service's own thread handles timeouts and changes of the SyncStateSet. The timeout bounds the queue.
@@ -28,19 +29,48 @@ final class PendingWrites extends GroupTransferService {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
     private static final long LONGEST_PAUSE_MS = 1_000;
 
-    private final Supplier<CommitRule> rule;
-    private final Supplier<Map<Long, Long>> offsets;
+    private final String name;
+    private final Supplier<Predicate<GroupCommitRequest>> progress;
+    private final PutMessageStatus overdue;
     private final LongSupplier timeoutMs;
     private final Queue<GroupCommitRequest> waiting = new ArrayDeque<>();
     private final Semaphore wakeUps = new Semaphore(0);
     private final WakeUpBatch responses = new WakeUpBatch();
 
-    /** @param offsets what each connected slave has confirmed; must not block */
+    /**
+     * For the writes that wait for slaves.
+     *
+     * @param offsets what each connected slave has confirmed; must not block
+     */
     PendingWrites(Supplier<CommitRule> rule, Supplier<Map<Long, Long>> offsets, LongSupplier timeoutMs) {
+        this(
+                "mqagent-pending-writes",
+                () -> committed(rule.get(), offsets.get()),
+                PutMessageStatus.FLUSH_SLAVE_TIMEOUT,
+                timeoutMs);
+    }
+
+    /** @param progress tells which writes are done now; must not block */
+    PendingWrites(
+            String name,
+            Supplier<Predicate<GroupCommitRequest>> progress,
+            PutMessageStatus overdue,
+            LongSupplier timeoutMs) {
         super(null, null);
-        this.rule = rule;
-        this.offsets = offsets;
+        this.name = name;
+        this.progress = progress;
+        this.overdue = overdue;
         this.timeoutMs = timeoutMs;
+    }
+
+    private static Predicate<GroupCommitRequest> committed(CommitRule rule, Map<Long, Long> confirmed) {
+        return write -> {
+            long end = write.getNextOffset();
+            long committed = write.getAckNums() == MixAll.ALL_ACK_IN_SYNC_STATE_SET
+                    ? rule.committedOffset(end, confirmed)
+                    : rule.committedOffset(end, confirmed, write.getAckNums());
+            return committed >= end;
+        };
     }
 
     @Override
@@ -48,7 +78,7 @@ final class PendingWrites extends GroupTransferService {
         PutMessageStatus outcome;
         synchronized (waiting) {
             // The confirmation may have come already. Behind another write, it is found when that write leaves.
-            outcome = waiting.isEmpty() ? outcomeOf(write, rule.get(), offsets.get()) : null;
+            outcome = waiting.isEmpty() ? outcomeOf(write, progress.get()) : null;
             if (outcome == null) {
                 waiting.add(write);
                 return;
@@ -71,10 +101,9 @@ final class PendingWrites extends GroupTransferService {
                 return;
             }
             // Read under the lock, so that no write is judged by a SyncStateSet from before its append.
-            CommitRule now = rule.get();
-            Map<Long, Long> confirmed = offsets.get();
+            Predicate<GroupCommitRequest> done = progress.get();
             while (!waiting.isEmpty()) {
-                PutMessageStatus outcome = outcomeOf(waiting.peek(), now, confirmed);
+                PutMessageStatus outcome = outcomeOf(waiting.peek(), done);
                 if (outcome == null) {
                     break;
                 }
@@ -87,21 +116,15 @@ final class PendingWrites extends GroupTransferService {
     }
 
     /** Null: the write must wait. */
-    private PutMessageStatus outcomeOf(GroupCommitRequest write, CommitRule now, Map<Long, Long> confirmed) {
-        long end = write.getNextOffset();
-        long committed = write.getAckNums() == MixAll.ALL_ACK_IN_SYNC_STATE_SET
-                ? now.committedOffset(end, confirmed)
-                : now.committedOffset(end, confirmed, write.getAckNums());
-        if (committed >= end) {
+    private PutMessageStatus outcomeOf(GroupCommitRequest write, Predicate<GroupCommitRequest> done) {
+        if (done.test(write)) {
             return PutMessageStatus.PUT_OK;
         }
-        return isStopped() || write.getDeadLine() - System.nanoTime() <= 0
-                ? PutMessageStatus.FLUSH_SLAVE_TIMEOUT
-                : null;
+        return isStopped() || write.getDeadLine() - System.nanoTime() <= 0 ? overdue : null;
     }
 
     private static void finish(GroupCommitRequest write, PutMessageStatus outcome) {
-        if (outcome != PutMessageStatus.PUT_OK) {
+        if (outcome == PutMessageStatus.FLUSH_SLAVE_TIMEOUT) {
             LOG.warn("agent: too few slaves confirmed offset {} in time", write.getNextOffset());
         }
         write.wakeupCustomer(outcome);
@@ -140,6 +163,6 @@ final class PendingWrites extends GroupTransferService {
 
     @Override
     public String getServiceName() {
-        return "mqagent-pending-writes";
+        return name;
     }
 }

@@ -20,6 +20,9 @@ public final class StoreSetup {
     public static void apply(
             DefaultMessageStore store, ConfirmedHaService replication, QueueHost host, SharedLedger slaves) {
         StoreInternals.replaceReplication(store, replication);
+        if (Feature.FLUSH_ON_DEMAND.isAvailable()) {
+            LogFlusher.addTo(store);
+        }
         FileQueueStore.addTo(store);
         DispatcherLoop.addTo(store);
         store.getPutMessageHookList().add(new FlushPositionRepair(store));

@@ -12,10 +12,10 @@ final class SyncedConfirmations {
     /** A socket that never runs empty must not hold back confirmations. */
     static final int MAX_UNSYNCED_BYTES = 4 << 20;
 
-    /** Tells the master where the log ends; false: the connection is broken. */
+    /** Tells the master where the log ends. */
     @FunctionalInterface
-    public interface Confirmation {
-        boolean send() throws IOException;
+    interface Confirmation {
+        void send() throws IOException;
     }
 
     /** Returns when this part of the log is on the disk. */
@@ -37,39 +37,33 @@ final class SyncedConfirmations {
         this.disk = disk;
     }
 
-    /** Sends it now, or at a later {@link #afterRead}; false: the connection is broken. */
-    boolean offer(Confirmation confirmation) throws IOException {
+    /** Sends it now, or at a later {@link #afterRead}. */
+    void offer(Confirmation confirmation) throws IOException {
         if (!copying) {
             // The master sends nothing before the first one, so no read would release it.
             sync();
             copying = true;
         }
         if (logEnd.getAsLong() <= syncedUntil) {
-            return confirmation.send();
+            confirmation.send();
+        } else {
+            held = confirmation;
         }
-        held = confirmation;
-        return true;
     }
 
     /**
      * Syncs and confirms, unless this read has brought more. All earlier reads must be in the log.
      *
-     * @throws UncheckedIOException if disk or connection fail
+     * @throws UncheckedIOException if the disk fails
      */
-    void afterRead(int bytes) {
+    void afterRead(int bytes) throws IOException {
         if (held == null || (bytes > 0 && logEnd.getAsLong() - syncedUntil < MAX_UNSYNCED_BYTES)) {
             return;
         }
         Confirmation confirmation = held;
         held = null;
         sync();
-        try {
-            if (!confirmation.send()) {
-                throw new IOException("the master takes no confirmation");
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        confirmation.send();
     }
 
     private void sync() {

@@ -45,8 +45,8 @@ class CompatibilityCheckTest {
     static Stream<Arguments> changes() {
         return Stream.of(
                 arguments(
-                        "field long AutoSwitchHAClient.lastWriteTimestamp is missing",
-                        new DoctoredRelease().without("store/ha/autoswitch/AutoSwitchHAClient", "lastWriteTimestamp")),
+                        "field EpochFileCache AutoSwitchHAService.epochCache is missing",
+                        new DoctoredRelease().without(HA_SERVICE, "epochCache")),
                 arguments(
                         "field long TimerMessageStore.currWriteTimeMs is missing",
                         new DoctoredRelease()
@@ -70,9 +70,9 @@ class CompatibilityCheckTest {
                         "method TopicConfig TopicConfigManager.selectTopicConfig(String) is missing",
                         new DoctoredRelease().without("broker/topic/TopicConfigManager", "selectTopicConfig")),
                 arguments(
-                        "method void AutoSwitchHAService.notifySyncStateSetChanged(Set) is missing, so its override in"
+                        "method long AutoSwitchHAService.computeConfirmOffset() is missing, so its override in"
                                 + " ConfirmedHaService would never be called",
-                        new DoctoredRelease().without(HA_SERVICE, "notifySyncStateSetChanged")),
+                        new DoctoredRelease().without(HA_SERVICE, "computeConfirmOffset")),
                 arguments(
                         "method void CommitLogDispatcher.dispatch(DispatchRequest) is missing, so its override in ",
                         new DoctoredRelease().without("store/CommitLogDispatcher", "dispatch")),
@@ -127,11 +127,11 @@ class CompatibilityCheckTest {
                 new DoctoredRelease()
                         .without("store/timer/TimerWheel", "mappedByteBuffer")
                         .without("store/timer/TimerWheel", "getAllNum")
-                        .without("store/ha/io/HAWriter", "writeHookList"),
+                        .without("store/CommitLog", "flushManager"),
                 RELEASE);
         found.require(Set.of(Feature.GUARANTEES, Feature.COMPACTION));
         assertEquals(2, found.warnings().size(), found::toString);
-        assertTrue(found.lacks(Feature.BULK_WHEEL_FLUSH) && found.lacks(Feature.JOINED_FRAMES));
+        assertTrue(found.lacks(Feature.BULK_WHEEL_FLUSH) && found.lacks(Feature.FLUSH_ON_DEMAND));
     }
 
     @Test

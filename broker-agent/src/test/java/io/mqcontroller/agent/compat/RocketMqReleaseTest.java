@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 class RocketMqReleaseTest {
     @Test
     void aTraitBeginsOrEndsExactlyAtItsRelease() {
-        assertTrue(new RocketMqRelease(5, 3, 3).has(Trait.EPOCH_FIXED_PER_CONNECTION));
-        assertFalse(new RocketMqRelease(5, 3, 4).has(Trait.EPOCH_FIXED_PER_CONNECTION));
+        assertTrue(new RocketMqRelease(5, 3, 4).has(Trait.QUEUE_GROWS_BY_FAILED_ENTRY));
+        assertFalse(new RocketMqRelease(5, 4, 0).has(Trait.QUEUE_GROWS_BY_FAILED_ENTRY));
         assertFalse(new RocketMqRelease(5, 3, 1).has(Trait.RECALLS_MESSAGES));
         assertTrue(new RocketMqRelease(5, 3, 2).has(Trait.RECALLS_MESSAGES));
         assertTrue(new RocketMqRelease(6, 0, 0).has(Trait.RECALLS_MESSAGES));

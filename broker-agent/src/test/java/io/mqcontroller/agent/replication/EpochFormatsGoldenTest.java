@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.replication;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mqcontroller.agent.compatibility.FormatFacts;
@@ -8,12 +9,10 @@ import io.mqcontroller.agent.store.SyncedCopies;
 import io.mqcontroller.raft.compatibility.ReleasedFiles;
 import io.mqcontroller.shared.broker.StoreFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
 import org.apache.rocketmq.remoting.protocol.EpochEntry;
@@ -74,12 +73,10 @@ class EpochFormatsGoldenTest {
 
     /** RocketMQ writes this frame. */
     @Test
-    void theHandshakeIsRead() {
+    void theHandshakeIsThatOfRocketMq() {
         byte[] frame = HexFormat.of()
                 .parseHex("00000001" + "00000018" + "0000000000000063" + "00000003" + "00000001" + "0000000000000000"
                         + "00000003" + "000000000000000b");
-        assertEquals(
-                Optional.of(new HaHandshake(List.of(new Start(1, 0), new Start(3, 11)), 99)),
-                HaHandshake.parse(ByteBuffer.allocate(frame.length).put(frame)));
+        assertArrayEquals(frame, new HaHandshake(List.of(new Start(1, 0), new Start(3, 11)), 99).encode());
     }
 }

@@ -2,10 +2,8 @@ package io.mqcontroller.agent.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.mqcontroller.agent.core.CommitRule;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -50,13 +48,6 @@ class PendingWritesTest {
         confirm(2, 100);
         confirm(3, 100);
         assertEquals(PutMessageStatus.PUT_OK, write(100, ALL).getNow(null));
-    }
-
-    @Test
-    void aSenderDoesNotSleepWhileABufferedWriteIsPending() {
-        write(100, ALL);
-        SenderWakeUps sender = new SenderWakeUps(() -> !writes.isEmpty());
-        assertTimeoutPreemptively(Duration.ofSeconds(WITHIN_S), () -> sender.allWaitForRunning(timeoutMs));
     }
 
     @Test

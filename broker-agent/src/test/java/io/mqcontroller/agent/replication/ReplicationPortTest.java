@@ -2,6 +2,7 @@ package io.mqcontroller.agent.replication;
 
 import static io.mqcontroller.agent.replication.StoreReplica.within;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.ReplicaView;
@@ -17,13 +18,13 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
 import org.apache.rocketmq.store.ha.HAConnectionState;
-import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -66,8 +67,8 @@ class ReplicationPortTest extends StoreScenario {
     }
 
     private static List<Long> connectedTo(StoreReplica master) {
-        return master.replication().getConnectionList().stream()
-                .map(connection -> ((AutoSwitchHAConnection) connection).getSlaveId())
+        return master.replication().slaves().stream()
+                .map(SlaveConnection::slaveId)
                 .sorted()
                 .toList();
     }
@@ -203,12 +204,13 @@ class ReplicationPortTest extends StoreScenario {
         master.write("message", 10);
         slave.awaitAllOf(master);
         try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            other.setSoTimeout(60_000);
             slave.replication().updateHaMasterAddress("127.0.0.1:" + other.getLocalPort());
             master.replication().destroyConnections();
-            try (Socket connection = other.accept()) {
-                assertEquals(-1, connection.getInputStream().read());
-            }
+            master.write("later", 10);
+            slave.awaitAllOf(master);
+
+            other.setSoTimeout(1);
+            assertThrows(SocketTimeoutException.class, other::accept);
         }
     }
 

@@ -2,7 +2,6 @@ package io.mqcontroller.agent.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -64,7 +63,7 @@ class SyncedConfirmationsTest {
     private void copy(int bytes) throws IOException {
         end += bytes;
         long confirmed = end;
-        assertTrue(confirmations.offer(() -> happened.add("confirmed " + confirmed)));
+        confirmations.offer(() -> happened.add("confirmed " + confirmed));
     }
 
     private void sync(long from, long to) {

@@ -45,6 +45,14 @@ final class AuthenticationFrames {
                 : Optional.empty();
     }
 
+    /** For one write, and so one packet. */
+    static byte[] join(byte[] first, byte[] second) {
+        return ByteBuffer.allocate(first.length + second.length)
+                .put(first)
+                .put(second)
+                .array();
+    }
+
     /** What a slave proves. It holds for one connection, one replica and one group. */
     static byte[] statement(byte[] nonce, long brokerId, GroupIdentity group) {
         byte[] name = (group.cluster() + "\0" + group.brokerName()).getBytes(StandardCharsets.UTF_8);

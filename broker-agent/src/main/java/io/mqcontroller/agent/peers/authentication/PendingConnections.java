@@ -15,7 +15,10 @@ import java.util.Optional;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 
-/** Holds new connections to the replication port until they are accepted or rejected, each on a thread of its own. */
+/**
+ * Holds new connections to the replication port until they are accepted or rejected, each on a thread of its own. That thread
+ * then serves the slave, so a connection that a probe has left ready needs no new one.
+ */
 public final class PendingConnections {
     static final int MAX_PENDING = 64;
 
@@ -27,7 +30,7 @@ public final class PendingConnections {
     /** With their sources, oldest first. */
     private final Map<Thread, InetAddress> pending = new LinkedHashMap<>();
 
-    /** Takes an accepted connection over. */
+    /** Replicates over an accepted connection, and returns when that is over. */
     public interface Replicator {
         void serve(Link link, SlaveHandshake handshake) throws IOException;
     }
@@ -45,7 +48,7 @@ public final class PendingConnections {
                     pending.keySet(),
                     Comparator.comparingInt(thread -> Collections.frequency(sources, pending.get(thread)))));
         }
-        Thread thread = OwnThread.HANDSHAKE.newThread(() -> decide(channel, authenticator));
+        Thread thread = OwnThread.REPLICATION_PORT.newThread(() -> decide(channel, authenticator));
         try {
             thread.start();
             pending.put(thread, channel.socket().getInetAddress());
@@ -71,24 +74,16 @@ public final class PendingConnections {
     }
 
     private void decide(SocketChannel channel, ReplicaAuthenticator authenticator) {
-        boolean served = false;
-        Closeable connection = channel;
-        try {
-            Link link = new Link(channel, TIMEOUT_MS);
-            connection = link;
+        try (Link link = new Link(channel, TIMEOUT_MS)) {
             Optional<SlaveHandshake> handshake = authenticator.accept(link);
             // After finish() no interrupt comes, which would close a file of the store.
             if (handshake.isPresent() && finish()) {
                 replicator.serve(link, handshake.get());
-                served = true;
             }
         } catch (IOException | InterruptedException e) {
             LOG.debug("agent: a connection to the replication port ended before it was accepted", e);
         } finally {
             finish();
-            if (!served) {
-                closeQuietly(connection);
-            }
         }
     }
 

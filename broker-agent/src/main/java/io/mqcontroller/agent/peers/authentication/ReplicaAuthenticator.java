@@ -34,10 +34,15 @@ public sealed class ReplicaAuthenticator {
     private final KnownReplicas replicas;
     private final ReplicaQuestions askReplica;
     private final long registrationMs;
+    private final ReplicationProbe probe;
     private final SecureRandom random = new SecureRandom();
     private final RejectionLog log = new RejectionLog();
     /** The replicas that are known to authenticate, until they say otherwise at their own address. */
     private final Set<Long> authenticating = ConcurrentHashMap.newKeySet();
+
+    /** Holds a challenge, and what the slave has responded to it. */
+    @SuppressWarnings("ArrayRecordComponent") // It is never compared.
+    record Proof(byte[] nonce, byte[] response) {}
 
     public ReplicaAuthenticator(
             BrokerCredentials credentials,
@@ -61,6 +66,7 @@ public sealed class ReplicaAuthenticator {
         this.replicas = replicas;
         this.askReplica = askReplica;
         this.registrationMs = registrationMs;
+        probe = new ReplicationProbe(credentials, group, tls);
     }
 
     /** For a store that runs without a broker, and therefore without controllers. */
@@ -84,7 +90,7 @@ public sealed class ReplicaAuthenticator {
         }
 
         @Override
-        Optional<Rejection> check(Link link, SlaveHandshake handshake) {
+        Optional<Rejection> check(Link link, SlaveHandshake handshake, Optional<Proof> early) {
             return Optional.empty();
         }
     }
@@ -95,7 +101,12 @@ public sealed class ReplicaAuthenticator {
 
     /** This broker's side of the exchange, for when it is a slave. */
     public SlaveAuthentication asSlave() {
-        return new SlaveAuthentication(credentials, group);
+        return new SlaveAuthentication(credentials, group, tls, probe);
+    }
+
+    /** Its connections serve {@link #asSlave}. */
+    public ReplicationProbe probe() {
+        return probe;
     }
 
     /**
@@ -119,7 +130,7 @@ public sealed class ReplicaAuthenticator {
     }
 
     /**
-     * Reads the handshake of a new connection, and decides. Blocks for some seconds at most.
+     * Reads the handshake of a new connection, and decides. Blocks for some seconds at most, or for as long as accepted probes arrive.
      *
      * @return empty if the connection is to be closed
      */
@@ -135,15 +146,27 @@ public sealed class ReplicaAuthenticator {
             return Optional.empty();
         }
         boolean lacksTls = tls.mode() == ReplicationTlsMode.ENFORCING && !link.isEncrypted();
-        if (ReplicationProbe.isProbe(frame)) {
-            new ReplicationProbe(credentials, group, tls).respond(frame, link, lacksTls);
-            return Optional.empty();
+        Optional<byte[]> challenged = Optional.empty();
+        while (ReplicationProbe.isProbe(frame)) {
+            challenged = Optional.of(newNonce());
+            if (!probe.respond(frame, link, lacksTls, challenged.get())) {
+                return Optional.empty();
+            }
+            frame = link.read(SlaveHandshake.BYTES);
+            if (!link.isStillTrusted()) {
+                return Optional.empty();
+            }
         }
         Optional<SlaveHandshake> handshake = SlaveHandshake.parse(ByteBuffer.wrap(frame));
         if (handshake.isEmpty()) {
             return handshake;
         }
-        Optional<Rejection> rejection = lacksTls ? Optional.of(Rejection.PLAINTEXT) : check(link, handshake.get());
+        // After a probe the slave has its challenge already, and the proof follows the offer.
+        Optional<Proof> early = challenged.isPresent() && handshake.get().offersProof()
+                ? Optional.of(new Proof(challenged.get(), link.read(BrokerCredentials.PROOF_BYTES)))
+                : Optional.empty();
+        Optional<Rejection> rejection =
+                lacksTls ? Optional.of(Rejection.PLAINTEXT) : check(link, handshake.get(), early);
         if (rejection.isPresent()) {
             log.rejected(
                     "replica " + handshake.get().brokerId() + " from " + source + " at the replication port",
@@ -154,10 +177,11 @@ public sealed class ReplicaAuthenticator {
         return handshake;
     }
 
-    Optional<Rejection> check(Link link, SlaveHandshake handshake) throws IOException, InterruptedException {
+    Optional<Rejection> check(Link link, SlaveHandshake handshake, Optional<Proof> early)
+            throws IOException, InterruptedException {
         long id = handshake.brokerId();
         Optional<Rejection> rejection = credentials.areConfigured() && handshake.offersProof()
-                ? authenticate(link, id)
+                ? authenticate(early.isPresent() ? early.get() : challenge(link), id)
                 : checkWithoutProof(link, id);
         if (rejection.isPresent() || link.isEncrypted() || tls.mode() == ReplicationTlsMode.OFF) {
             return rejection;
@@ -168,13 +192,21 @@ public sealed class ReplicaAuthenticator {
                 : Optional.of(Rejection.DOWNGRADE);
     }
 
-    private Optional<Rejection> authenticate(Link link, long id) throws IOException, InterruptedException {
+    private byte[] newNonce() {
         byte[] nonce = new byte[AuthenticationFrames.NONCE_BYTES];
         random.nextBytes(nonce);
+        return nonce;
+    }
+
+    private Proof challenge(Link link) throws IOException {
+        byte[] nonce = newNonce();
         link.write(AuthenticationFrames.challenge(nonce));
-        byte[] proof = link.read(BrokerCredentials.PROOF_BYTES);
-        if (proof.length < BrokerCredentials.PROOF_BYTES
-                || !credentials.verify(AuthenticationFrames.statement(nonce, id, group), proof)) {
+        return new Proof(nonce, link.read(BrokerCredentials.PROOF_BYTES));
+    }
+
+    private Optional<Rejection> authenticate(Proof proof, long id) throws InterruptedException {
+        if (proof.response().length < BrokerCredentials.PROOF_BYTES
+                || !credentials.verify(AuthenticationFrames.statement(proof.nonce(), id, group), proof.response())) {
             return Optional.of(Rejection.WRONG_CREDENTIALS);
         }
         if (awaitReplica(id).isEmpty()) {
@@ -198,7 +230,7 @@ public sealed class ReplicaAuthenticator {
         return switch (replica.agent() ? askReplica.authenticates(replica.address()) : Answer.CANNOT_AUTHENTICATE) {
             case AUTHENTICATES -> {
                 authenticating.add(id);
-                yield authenticate(link, id);
+                yield authenticate(challenge(link), id);
             }
             case CANNOT_AUTHENTICATE -> {
                 authenticating.remove(id);

@@ -30,8 +30,9 @@ public record SlaveHandshake(long brokerId, boolean syncFromLastFile, boolean le
                 lastFile == OFF_WITH_PROOF || learner == OFF_WITH_PROOF));
     }
 
+    /** The handshake as the master will read it. */
     SlaveHandshake offeringProof() {
-        return new SlaveHandshake(brokerId, syncFromLastFile, learner, true);
+        return new SlaveHandshake(brokerId, syncFromLastFile, learner, !(syncFromLastFile && learner));
     }
 
     ByteBuffer encode() {

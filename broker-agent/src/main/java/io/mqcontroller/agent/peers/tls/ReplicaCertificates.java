@@ -125,17 +125,26 @@ public final class ReplicaCertificates {
     private Optional<CertificateFault> handshake(Link link, SslContext side, byte[] alreadyRead) throws IOException {
         SSLEngine engine = side.newEngine(ByteBufAllocator.DEFAULT);
         link.handshake(engine, alreadyRead);
-        return faultOf(Arrays.stream(engine.getSession().getPeerCertificates())
+        X509Certificate[] chain = Arrays.stream(engine.getSession().getPeerCertificates())
                 .map(X509Certificate.class::cast)
-                .toArray(X509Certificate[]::new));
+                .toArray(X509Certificate[]::new);
+        link.trustWhile(() -> isValidNow(chain));
+        return faultOf(chain);
     }
 
-    private Optional<CertificateFault> faultOf(X509Certificate[] chain) {
+    private static boolean isValidNow(X509Certificate[] chain) {
         try {
             for (X509Certificate certificate : chain) {
                 certificate.checkValidity();
             }
+            return true;
         } catch (CertificateException e) {
+            return false;
+        }
+    }
+
+    private Optional<CertificateFault> faultOf(X509Certificate[] chain) {
+        if (!isValidNow(chain)) {
             return Optional.of(CertificateFault.NOT_VALID_NOW);
         }
         try {

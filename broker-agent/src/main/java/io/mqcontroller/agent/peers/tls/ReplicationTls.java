@@ -57,7 +57,7 @@ public final class ReplicationTls {
         if (mode == OFF || firstBytes.length == 0 || firstBytes[0] != HANDSHAKE_RECORD) {
             return false;
         }
-        certificates.get().accept(link, firstBytes);
+        certificatesFor(link).accept(link, firstBytes);
         return true;
     }
 
@@ -80,12 +80,19 @@ public final class ReplicationTls {
     /** @throws SSLException if either side rejects the other. A timeout or a reset is another exception. */
     public void connect(Link link, String address) throws IOException {
         try {
-            certificates.get().connect(link);
+            certificatesFor(link).connect(link);
             failures.remove(address);
         } catch (SSLException e) {
             failures.put(address, new Failure(String.valueOf(e.getMessage()), Clock.monotonicMs()));
             throw e;
         }
+    }
+
+    /** Renewed files may name other authorities, so a link is trusted only while those of its handshake are in effect. */
+    private ReplicaCertificates certificatesFor(Link link) {
+        ReplicaCertificates present = certificates.get();
+        link.trustWhile(() -> certificates.get().equals(present));
+        return present;
     }
 
     /** For people; empty if there is none. */

@@ -3,24 +3,22 @@ package io.mqcontroller.agent.peers.tls;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.ReferenceCounted;
 import java.io.IOException;
-import java.net.Socket;
-import java.net.SocketAddress;
-import java.net.SocketOption;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
+import java.nio.channels.GatheringByteChannel;
+import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.SocketChannel;
-import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Encrypts and decrypts for a non-blocking socket. RocketMQ's reader and writer take only a {@link SocketChannel}, so this is one; their
- * selectors stay on the real socket. One thread may read while another writes.
+ * Encrypts and decrypts for a non-blocking socket. One thread may read while another writes.
  */
 @NullMarked
-final class TlsChannel extends SocketChannel {
+final class TlsChannel implements ReadableByteChannel, GatheringByteChannel {
     private static final int RECORD_BYTES = 16 * 1024;
 
     /** The limit of TLS. Asking the session throws in RocketMQ 5.5, whose BoringSSL binding is older than its Netty. */
@@ -31,6 +29,7 @@ final class TlsChannel extends SocketChannel {
 
     private final SocketChannel socket;
     private final SSLEngine engine;
+    private final AtomicBoolean open = new AtomicBoolean(true);
     private ByteBuffer received;
     private ByteBuffer decrypted;
     private ByteBuffer unsent;
@@ -40,7 +39,6 @@ final class TlsChannel extends SocketChannel {
 
     /** @param alreadyRead the first bytes of the peer's handshake */
     TlsChannel(SocketChannel socket, SSLEngine engine, byte[] alreadyRead) {
-        super(socket.provider());
         this.socket = socket;
         this.engine = engine;
         received = ByteBuffer.allocate(BUFFERED_RECORDS * PACKET_BYTES)
@@ -67,7 +65,7 @@ final class TlsChannel extends SocketChannel {
         return ByteBuffer.allocateDirect(buffer.capacity()).put(buffer).flip();
     }
 
-    /** Reads until the target is full or no whole record is left, so RocketMQ's loop leaves nothing that would wake no selector. */
+    /** Reads until the target is full or no whole record is left, so a read that leaves space leaves nothing that would wake no selector. */
     @Override
     public int read(ByteBuffer target) throws IOException {
         int from = target.position();
@@ -129,6 +127,11 @@ final class TlsChannel extends SocketChannel {
     }
 
     @Override
+    public long write(ByteBuffer[] parts) throws IOException {
+        return write(parts, 0, parts.length);
+    }
+
+    @Override
     public int write(ByteBuffer part) throws IOException {
         return (int) write(new ByteBuffer[] {part}, 0, 1);
     }
@@ -172,86 +175,14 @@ final class TlsChannel extends SocketChannel {
 
     /** Frees BoringSSL's memory. Nothing else does: Netty's context keeps the engine, so its finalizer never runs. */
     @Override
-    protected void implCloseSelectableChannel() {
-        ReferenceCountUtil.release(engine);
+    public void close() {
+        if (open.getAndSet(false)) {
+            ReferenceCountUtil.release(engine);
+        }
     }
 
     @Override
-    protected void implConfigureBlocking(boolean block) {
-        throw unsupported();
-    }
-
-    @Override
-    public long read(ByteBuffer[] targets, int offset, int length) {
-        throw unsupported();
-    }
-
-    @Override
-    public SocketChannel bind(SocketAddress local) {
-        throw unsupported();
-    }
-
-    @Override
-    public <T> SocketChannel setOption(SocketOption<T> name, T value) {
-        throw unsupported();
-    }
-
-    @Override
-    public <T> T getOption(SocketOption<T> name) {
-        throw unsupported();
-    }
-
-    @Override
-    public Set<SocketOption<?>> supportedOptions() {
-        throw unsupported();
-    }
-
-    @Override
-    public SocketChannel shutdownInput() {
-        throw unsupported();
-    }
-
-    @Override
-    public SocketChannel shutdownOutput() {
-        throw unsupported();
-    }
-
-    @Override
-    public Socket socket() {
-        throw unsupported();
-    }
-
-    @Override
-    public boolean isConnected() {
-        throw unsupported();
-    }
-
-    @Override
-    public boolean isConnectionPending() {
-        throw unsupported();
-    }
-
-    @Override
-    public boolean connect(SocketAddress remote) {
-        throw unsupported();
-    }
-
-    @Override
-    public boolean finishConnect() {
-        throw unsupported();
-    }
-
-    @Override
-    public SocketAddress getRemoteAddress() {
-        throw unsupported();
-    }
-
-    @Override
-    public SocketAddress getLocalAddress() {
-        throw unsupported();
-    }
-
-    private static UnsupportedOperationException unsupported() {
-        return new UnsupportedOperationException("a TLS channel only reads and writes; use its socket");
+    public boolean isOpen() {
+        return open.get();
     }
 }

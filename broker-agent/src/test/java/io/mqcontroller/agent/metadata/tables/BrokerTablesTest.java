@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.compat.ConfigStorage;
 import io.mqcontroller.agent.compat.StoreInternals;
-import io.mqcontroller.agent.compat.WakeableHaClient;
 import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.ledger.Outcome;
 import io.mqcontroller.agent.core.ledger.SlaveLedger;
 import io.mqcontroller.agent.core.replica.SlaveRole;
+import io.mqcontroller.agent.metadata.ArrivingLog;
 import io.mqcontroller.agent.metadata.FollowedMaster;
 import io.mqcontroller.agent.metadata.SharedLedger;
 import io.mqcontroller.agent.peers.Peers;
@@ -20,7 +20,6 @@ import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.store.SyncedCopies;
 import io.mqcontroller.shared.broker.StoreFiles;
 import io.netty.channel.ChannelHandlerContext;
-import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,13 +43,10 @@ import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.body.EpochEntryCache;
 import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
-import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.MessageStore;
 import org.apache.rocketmq.store.ha.HAClient;
 import org.apache.rocketmq.store.ha.HAConnectionState;
 import org.apache.rocketmq.store.ha.HAService;
-import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
-import org.apache.rocketmq.store.ha.autoswitch.EpochFileCache;
 import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -75,18 +71,21 @@ class BrokerTablesTest {
     private final Map<Integer, NettyRequestProcessor> processors = new ConcurrentHashMap<>();
     private final List<BrokerTables> opened = new ArrayList<>();
     private volatile boolean exceedsFrames;
+    private final long connectedAtMs = Clock.monotonicMs();
     private volatile int knownEpoch;
 
-    /** Stands for the slave's connection, and is never started. */
-    private final class Replicating extends WakeableHaClient {
-        Replicating(DefaultMessageStore store) throws IOException {
-            super((AutoSwitchHAService) store.getHaService(), store, new EpochFileCache(), 2L);
-        }
-
-        @Override
-        public int newestKnownEpoch() {
-            return knownEpoch;
-        }
+    /** Stands for the slave's connection. */
+    private HAClient replicating() {
+        return (HAClient) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {HAClient.class, ArrivingLog.Client.class},
+                (_, method, _) -> switch (method.getName()) {
+                    case "getMasterAddress" -> MASTER;
+                    case "getCurrentState" -> HAConnectionState.TRANSFER;
+                    case "newestKnownEpoch" -> knownEpoch;
+                    case "lastReadMs" -> connectedAtMs;
+                    default -> throw new UnsupportedOperationException(method.getName());
+                });
     }
 
     BrokerTablesTest(@TempDir Path directory) throws Exception {
@@ -94,10 +93,7 @@ class BrokerTablesTest {
         master = UnstartedBroker.in(directory.resolve("master"), "enableSplitMetadata=true", "splitMetadataSize=4");
         master.setMessageStore(log.store());
         slave = UnstartedBroker.in(directory.resolve("slave"), "timerWheelEnable=false");
-        HAClient replicating = new Replicating(log.store());
-        replicating.updateMasterAddress(MASTER);
-        replicating.changeCurrentState(HAConnectionState.TRANSFER);
-        HAService replication = standIn(HAService.class, Map.of("getHAClient", replicating));
+        HAService replication = standIn(HAService.class, Map.of("getHAClient", replicating()));
         slave.setMessageStore(standIn(
                 MessageStore.class,
                 Map.of("getHaService", replication, "getMaxPhyOffset", 0L, "getStateMachineVersion", 0L)));

@@ -25,6 +25,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -98,15 +99,38 @@ class EncryptedProbeTest {
         assertContains("has expired", own.problem());
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, false, 1", "true, false, 2", "false, true, 2"})
+    void aReadyConnectionServesOnlyUntilEitherSideRenewsItsFiles(
+            boolean slaveRenews, boolean masterRenews, int connections) throws Exception {
+        AtomicReference<ReplicaCertificates> ofSlave = new AtomicReference<>(certificates(OWN, 30, ca));
+        AtomicReference<ReplicaCertificates> ofMaster = new AtomicReference<>(certificates(OWN, 30, ca));
+        try (ProbedPort port = new ProbedPort(CREDENTIALS, new ReplicationTls(ENFORCING, ofMaster::get))) {
+            ReplicaAuthenticator slave = port.replica(CREDENTIALS, new ReplicationTls(ENFORCING, ofSlave::get));
+            port.probeBy(slave);
+            if (slaveRenews || masterRenews) {
+                (slaveRenews ? ofSlave : ofMaster).set(certificates(OWN, 30, ca));
+            }
+
+            port.replicateBy(slave);
+
+            port.assertConnections(connections);
+        }
+    }
+
     private static void assertContains(String expected, String text) {
         assertTrue(expected.equals("TLS") ? text.equals(expected) : text.contains(expected), text);
     }
 
     private ReplicationTls tls(ReplicationTlsMode mode, String name, int days, CertifiedKey issuer) throws Exception {
-        CertifiedKey own = new CertificateTemplate("x", List.of(name), days, false).issue(Optional.of(issuer));
-        ReplicaCertificates certificates = ReplicaCertificates.load(
-                new ReplicaCertificates.Files(write(pem(own)), write(own.writtenKey()), null, write(pem(ca))), GROUP);
+        ReplicaCertificates certificates = certificates(name, days, issuer);
         return new ReplicationTls(mode, () -> certificates);
+    }
+
+    private ReplicaCertificates certificates(String name, int days, CertifiedKey issuer) throws Exception {
+        CertifiedKey own = new CertificateTemplate("x", List.of(name), days, false).issue(Optional.of(issuer));
+        return ReplicaCertificates.load(
+                new ReplicaCertificates.Files(write(pem(own)), write(own.writtenKey()), null, write(pem(ca))), GROUP);
     }
 
     private static String pem(CertifiedKey key) throws GeneralSecurityException {

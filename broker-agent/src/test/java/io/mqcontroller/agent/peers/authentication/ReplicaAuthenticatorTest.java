@@ -119,21 +119,26 @@ class ReplicaAuthenticatorTest {
         return verdict(handshake(id), GROUP, users);
     }
 
-    /** Plays RocketMQ's client, which repeats its handshake after a read that brought none. */
+    /** Plays a slave that connects anew. */
     private String verdict(ByteBuffer handshake, GroupIdentity group, User... users) throws IOException {
         int before = accepted.size();
-        SlaveAuthentication slave = new SlaveAuthentication(new BrokerCredentials(List.of(users)), group);
+        BrokerCredentials credentials = new BrokerCredentials(List.of(users));
+        SlaveHandshake own = SlaveHandshake.parse(handshake).orElseThrow();
         Socket socket = connect();
-        socket.getOutputStream().write(slave.inPlaceOf(handshake.duplicate()).array());
+        socket.getOutputStream()
+                .write((credentials.areConfigured() ? own.offeringProof() : own)
+                        .encode()
+                        .array());
         ByteBuffer read = read(socket);
-        boolean gotFrame = read.position() > 0;
-        slave.onRead(read);
-        if (gotFrame && read.position() == 0) {
-            lastProof = slave.inPlaceOf(handshake.duplicate()).array();
+        Optional<byte[]> nonce = AuthenticationFrames.nonceIn(read);
+        if (read.position() > 0 && nonce.isPresent() && credentials.areConfigured()) {
+            lastProof = credentials.prove(AuthenticationFrames.statement(nonce.get(), own.brokerId(), group));
             socket.getOutputStream().write(lastProof);
-            slave.onRead(read(socket));
+            read = read(socket);
         }
-        return accepted.size() > before ? ADMITTED : slave.problem().orElse("challenged");
+        return accepted.size() > before
+                ? ADMITTED
+                : AuthenticationFrames.reasonIn(read).orElse("challenged");
     }
 
     private static void assertRejected(Rejection expected, String verdict) {

@@ -36,8 +36,12 @@ class ReplicationProbeTest {
             String address = Addresses.of(port.getInetAddress().getHostAddress(), port.getLocalPort());
             CompletableFuture<String> outcome = CompletableFuture.supplyAsync(() -> {
                 try {
-                    new ReplicationProbe(from, GROUP, ReplicationTls.off())
-                            .send(address, process, ReplicationTlsMode.OFF, 60_000);
+                    ReplicationProbe probe = new ReplicationProbe(from, GROUP, ReplicationTls.off());
+                    probe.send(address, process, ReplicationTlsMode.OFF, 60_000);
+                    probe.take(address, (InetSocketAddress) port.getLocalSocketAddress(), false)
+                            .orElseThrow()
+                            .link()
+                            .close();
                     return "accepted";
                 } catch (IOException e) {
                     return e.toString();

@@ -80,10 +80,10 @@ final class LinkCost {
     }
 
     private void transfer(Link from, Link to, int bytes) throws IOException {
-        from.plaintext().write(buffer.clear().limit(bytes));
+        from.writeNow(buffer.clear().limit(bytes));
         buffer.clear().limit(bytes);
         while (buffer.hasRemaining()) {
-            to.plaintext().read(buffer);
+            to.readNow(buffer);
         }
     }
 }

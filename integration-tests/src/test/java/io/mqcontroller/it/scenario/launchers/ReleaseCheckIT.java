@@ -60,7 +60,7 @@ class ReleaseCheckIT {
     void aReleaseThatLacksSomethingIsRejectedWithAllOfItBeforeTheStoreIsOpened() throws IOException {
         Path home = DoctoredInstallation.at(folder.resolve("rocketmq"))
                 .callingItself("5.9.0")
-                .rename("store/ha/autoswitch/AutoSwitchHAClient", "currentReceivedEpoch", "renamedReceivedEpoch")
+                .rename("store/ha/autoswitch/AutoSwitchHAService", "epochCache", "renamedSet")
                 .rename("broker/processor/AbstractSendMessageProcessor", "doResponse", "doRenaming")
                 .rename("store/timer/TimerMessageStore", "syncLastReadTimeMs", "syncRenamedTimeMs_")
                 .home();
@@ -71,7 +71,7 @@ class ReleaseCheckIT {
         assertContains(
                 output,
                 "cannot run in this installation of RocketMQ 5.9.0",
-                "AutoSwitchHAClient.currentReceivedEpoch is missing",
+                "AutoSwitchHAService.epochCache is missing",
                 "so its override in PermittedSendProcessor would never be called",
                 "TimerMessageStore.syncLastReadTimeMs() is missing");
         assertEquals(output, run(home, REJECTED, "-c", file, "--check"));

@@ -16,8 +16,18 @@ final class Callers {
         void run(int caller) throws Exception;
     }
 
-    /** @param cpuMsPerOp of all controllers together */
-    record Result(long done, long failed, double perSecond, double p50Ms, double p99Ms, double cpuMsPerOp) {}
+    /**
+     * @param cpuMsPerOp of all controllers together
+     * @param ownCpuMsPerOp of this process, which shares the cores with the controllers and so bounds the rate
+     */
+    record Result(
+            long done,
+            long failed,
+            double perSecond,
+            double p50Ms,
+            double p99Ms,
+            double cpuMsPerOp,
+            double ownCpuMsPerOp) {}
 
     /** Runs for so many seconds, or until so many operations are done. */
     static Result run(Target target, int callers, double seconds, long atMost, Operation operation) {
@@ -26,6 +36,7 @@ final class Callers {
         AtomicLong failed = new AtomicLong();
         AtomicReference<Throwable> firstFailure = new AtomicReference<>();
         long cpuBeforeMs = target.cpuMs();
+        long ownCpuBeforeMs = ownCpuMs();
         long startNanos = System.nanoTime();
         long endNanos = startNanos + (long) (seconds * 1e9);
         List<Thread> threads = new ArrayList<>();
@@ -58,7 +69,12 @@ final class Callers {
                 done / elapsed,
                 latencies.getValueAtPercentile(50) / 1e6,
                 latencies.getValueAtPercentile(99) / 1e6,
-                done == 0 ? 0 : (double) (target.cpuMs() - cpuBeforeMs) / done);
+                done == 0 ? 0 : (double) (target.cpuMs() - cpuBeforeMs) / done,
+                done == 0 ? 0 : (double) (ownCpuMs() - ownCpuBeforeMs) / done);
+    }
+
+    private static long ownCpuMs() {
+        return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toMillis();
     }
 
     private static void join(List<Thread> threads) {

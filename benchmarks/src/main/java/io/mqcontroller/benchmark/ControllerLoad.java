@@ -1,13 +1,13 @@
 package io.mqcontroller.benchmark;
 
 import io.mqcontroller.benchmark.BrokerCalls.GroupState;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The load on one target, phase after phase, each into the measurements. */
+/** Puts each kind of load on one target, and adds its figures to the measurements. */
 final class ControllerLoad {
     private static final int CALLERS = 64;
-    private static final int REGISTERING_CALLERS = 64;
     private static final int REGISTRATIONS_A_ROUND = 10_000;
 
     private final Target target;
@@ -17,6 +17,20 @@ final class ControllerLoad {
     private final AtomicInteger groups = new AtomicInteger();
     /** Each caller changes a group of its own; what it knows of that. */
     private final GroupState[] owned = new GroupState[CALLERS];
+
+    /** A kind of load. */
+    enum Load {
+        CHANGES,
+        SERIAL,
+        READS,
+        HEARTBEATS,
+        REGISTRATIONS;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
 
     ControllerLoad(Target target, BrokerCalls calls, Measurements measurements, double seconds) {
         this.target = target;
@@ -37,28 +51,41 @@ final class ControllerLoad {
         }
     }
 
-    /** Runs everything for a while, unmeasured: a cold JVM is many times slower. */
-    void warmUp(double warmUpSeconds) throws Exception {
-        registerOwned();
-        Callers.run(target, CALLERS, warmUpSeconds, Long.MAX_VALUE, this::alter);
-        Callers.run(target, CALLERS, warmUpSeconds, Long.MAX_VALUE, this::read);
-        Callers.run(target, REGISTERING_CALLERS, warmUpSeconds, REGISTRATIONS_A_ROUND, this::register);
-        PacedHeartbeats.cpuMs(target, warmUpSeconds);
+    /** Runs a load for a while, unmeasured: a cold JVM is many times slower. */
+    void warmUp(Load load, double warmUpSeconds) throws Exception {
+        switch (load) {
+            case CHANGES -> Callers.run(target, CALLERS, warmUpSeconds, Long.MAX_VALUE, this::alter);
+            case SERIAL -> Callers.run(target, 1, warmUpSeconds, Long.MAX_VALUE, this::alter);
+            case READS -> Callers.run(target, CALLERS, warmUpSeconds, Long.MAX_VALUE, this::read);
+            case HEARTBEATS -> PacedHeartbeats.cpuMs(target, warmUpSeconds);
+            case REGISTRATIONS -> Callers.run(target, CALLERS, warmUpSeconds, REGISTRATIONS_A_ROUND, this::register);
+        }
     }
 
-    void measure() throws Exception {
-        changes(CALLERS);
-        changes(1);
-        Callers.Result reads = Callers.run(target, CALLERS, seconds, Long.MAX_VALUE, this::read);
-        add("1004 reads/s, 64 callers", true, reads.perSecond());
-        add("1004 read, CPU ms", false, reads.cpuMsPerOp());
-        // Nobody answers a heartbeat, so a rate would only say how fast they can be sent; what they cost is the truth.
-        add("heartbeat, CPU ms, 500 connections with 10 a second each", false, PacedHeartbeats.cpuMs(target, seconds));
-        Callers.Result registered =
-                Callers.run(target, REGISTERING_CALLERS, seconds, REGISTRATIONS_A_ROUND, this::register);
-        add("registrations of new groups/s, 64 callers", true, registered.perSecond());
-        add("registration, CPU ms", false, registered.cpuMsPerOp());
-        add("resident memory of three, MiB", false, (double) target.residentMiB());
+    /** Measures one round of a load. */
+    void measure(Load load) throws Exception {
+        switch (load) {
+            case CHANGES -> changes(CALLERS);
+            case SERIAL -> changes(1);
+            case READS -> {
+                Callers.Result reads = Callers.run(target, CALLERS, seconds, Long.MAX_VALUE, this::read);
+                add("1004 reads/s, 64 callers", true, reads.perSecond());
+                add("1004 read, CPU ms", false, reads.cpuMsPerOp());
+            }
+            // A heartbeat has no response, so a rate would only say how fast the generator sends.
+            case HEARTBEATS ->
+                add(
+                        "heartbeat, CPU ms, 500 connections with 10 a second each",
+                        false,
+                        PacedHeartbeats.cpuMs(target, seconds));
+            case REGISTRATIONS -> {
+                Callers.Result registered =
+                        Callers.run(target, CALLERS, seconds, REGISTRATIONS_A_ROUND, this::register);
+                add("registrations of new groups/s, 64 callers", true, registered.perSecond());
+                add("registration, CPU ms", false, registered.cpuMsPerOp());
+                add("resident memory of three, MiB", false, (double) target.residentMiB());
+            }
+        }
     }
 
     private void changes(int callers) {
@@ -68,6 +95,7 @@ final class ControllerLoad {
         add("SyncStateSet change, p50 ms" + suffix, false, changes.p50Ms());
         add("SyncStateSet change, p99 ms" + suffix, false, changes.p99Ms());
         add("SyncStateSet change, CPU ms" + suffix, false, changes.cpuMsPerOp());
+        add("SyncStateSet change, the generator's CPU ms" + suffix, false, changes.ownCpuMsPerOp());
     }
 
     /** So many callers change the SyncStateSets of their groups for the seconds of a round. */

@@ -4,6 +4,8 @@ import io.mqcontroller.it.controller.ControllerKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,6 +23,13 @@ import picocli.CommandLine.Option;
                 "Measures our controllers beside both types of Apache's and prints a Markdown table. Values in lists"
                         + " are separated by commas.")
 public final class Main implements Callable<Integer> {
+    /** With a single turn, the first kind would share its warm-up with the load generator's JIT compiler, and the others not. */
+    private static final int WARM_UP_TURNS = 2;
+
+    private final Measurements measurements = new Measurements();
+    private final Map<ControllerKind, Running> running = new EnumMap<>(ControllerKind.class);
+    private final Map<ControllerKind, String> failures = new EnumMap<>(ControllerKind.class);
+
     @Option(
             names = "--kinds",
             split = ",",
@@ -47,6 +56,14 @@ public final class Main implements Callable<Integer> {
             defaultValue = "load,failover,restart",
             description = "What is measured, of ${COMPLETION-CANDIDATES}: ${DEFAULT-VALUE}.")
     private List<Phase> phases;
+
+    @Option(
+            names = "--loads",
+            split = ",",
+            defaultValue = "changes,serial,reads,heartbeats,registrations",
+            description =
+                    "Loads of the phase load: ${DEFAULT-VALUE}. The first two change SyncStateSets, with 64 callers and with one.")
+    private List<ControllerLoad.Load> loads;
 
     @Option(
             names = "--groups",
@@ -88,7 +105,9 @@ public final class Main implements Callable<Integer> {
         FAILOVER,
         RESTART,
         LEADER,
-        SIZE;
+        SIZE,
+        INTERFACES,
+        MQADMIN;
 
         @Override
         public String toString() {
@@ -104,34 +123,27 @@ public final class Main implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Measurements measurements = new Measurements();
-        StringBuilder brokenOff = new StringBuilder();
-        for (ControllerKind kind : kinds) {
+        Interfaces interfaces = new Interfaces(rounds);
+        inTurn(kinds, kind -> measureAlone(kind, interfaces));
+        if (!Collections.disjoint(phases, List.of(Phase.LOAD, Phase.FAILOVER, Phase.RESTART))) {
             try {
-                measure(kind, measurements);
-            } catch (Exception e) {
-                // What was measured before is worth keeping; that the rest is missing must be seen.
-                brokenOff
-                        .append("\n")
-                        .append(kind)
-                        .append(" broke off: ")
-                        .append(e)
-                        .append("\n");
-                e.printStackTrace();
+                measureSideBySide();
+            } finally {
+                inTurn(kinds, this::stop);
             }
         }
         String table = "Three controllers and the load on one machine of "
                 + Runtime.getRuntime().availableProcessors() + " processors; " + rounds + " rounds of " + seconds
                 + " s a phase, after " + warmUpSeconds
                 + " s of each load. CPU is that of all three controllers together.\n\n" + measurements.markdown()
-                + brokenOff;
+                + interfaces.markdown() + String.join("", failures.values());
         System.out.println(table);
         Files.createDirectories(out.toAbsolutePath().getParent());
         Files.writeString(out, table);
-        return brokenOff.isEmpty() ? 0 : 1;
+        return failures.isEmpty() ? 0 : 1;
     }
 
-    private void measure(ControllerKind kind, Measurements measurements) throws Exception {
+    private void measureAlone(ControllerKind kind, Interfaces interfaces) throws Exception {
         if (phases.contains(Phase.WARMING)) {
             Warming.measure(kind, configuration, measurements);
         }
@@ -141,28 +153,75 @@ public final class Main implements Callable<Integer> {
         if (phases.contains(Phase.LEADER)) {
             LeaderLoss.measure(kind, configuration, rounds, measurements);
         }
-        if (phases.stream().allMatch(phase -> phase == Phase.WARMING || phase == Phase.SIZE || phase == Phase.LEADER)) {
-            return;
+        if (phases.contains(Phase.INTERFACES) && kind == ControllerKind.OURS) {
+            interfaces.timeControllers(configuration);
         }
-        try (Target target = Target.start(kind, configuration);
-                BrokerCalls calls = new BrokerCalls(target.leader())) {
-            if (phases.contains(Phase.LOAD)) {
-                load(target, calls, measurements);
-            }
+        if (phases.contains(Phase.MQADMIN) && kind == ControllerKind.OURS) {
+            interfaces.timeBrokers();
+        }
+    }
+
+    private void measureSideBySide() {
+        inTurn(kinds, kind -> {
+            Target target = Target.start(kind, configuration);
+            BrokerCalls calls = new BrokerCalls(target.leader());
+            running.put(kind, new Running(target, calls, new ControllerLoad(target, calls, measurements, seconds)));
+        });
+        if (phases.contains(Phase.LOAD)) {
+            inTurn(kinds, kind -> running.get(kind).load().registerOwned());
+            loads.forEach(this::alternate);
+        }
+        inTurn(kinds, kind -> {
+            Running one = running.get(kind);
             if (phases.contains(Phase.FAILOVER)) {
-                MassFailover.measure(target, calls, measurements);
+                MassFailover.measure(one.target(), one.calls(), measurements);
             }
             if (phases.contains(Phase.RESTART)) {
-                Restart.measure(target, calls, measurements);
+                Restart.measure(one.target(), one.calls(), measurements);
+            }
+            stop(kind);
+        });
+    }
+
+    /** The kinds take turns, in reverse order each time, so that a change in the machine's speed affects all of them. */
+    private void alternate(ControllerLoad.Load load) {
+        List<ControllerKind> order = kinds;
+        for (int turn = 0; turn < WARM_UP_TURNS; turn++) {
+            inTurn(order, kind -> running.get(kind).load().warmUp(load, warmUpSeconds / WARM_UP_TURNS));
+            order = order.reversed();
+        }
+        for (int round = 0; round < rounds; round++) {
+            inTurn(order, kind -> running.get(kind).load().measure(load));
+            order = order.reversed();
+        }
+    }
+
+    /** Runs a step for each kind that has not failed. The table keeps the figures before a failure, and names the failure. */
+    private void inTurn(List<ControllerKind> order, Step step) {
+        for (ControllerKind kind : order) {
+            try {
+                if (!failures.containsKey(kind)) {
+                    step.run(kind);
+                }
+            } catch (Exception e) {
+                failures.put(kind, "\n" + kind + " broke off: " + e + "\n");
+                e.printStackTrace();
+                stop(kind);
             }
         }
     }
 
-    private void load(Target target, BrokerCalls calls, Measurements measurements) throws Exception {
-        ControllerLoad load = new ControllerLoad(target, calls, measurements, seconds);
-        load.warmUp(warmUpSeconds);
-        for (int round = 0; round < rounds; round++) {
-            load.measure();
+    private void stop(ControllerKind kind) {
+        Running stopped = running.remove(kind);
+        if (stopped != null) {
+            stopped.calls().close();
+            stopped.target().close();
         }
     }
+
+    private interface Step {
+        void run(ControllerKind kind) throws Exception;
+    }
+
+    private record Running(Target target, BrokerCalls calls, ControllerLoad load) {}
 }

@@ -17,7 +17,7 @@ import org.awaitility.Awaitility;
 /** Three controllers of one kind, and what the kernel says of them. */
 final class Target implements AutoCloseable {
     /** Clock ticks of /proc, in milliseconds; 100 a second on every Linux that Java runs on. */
-    private static final long TICK_MS = 10;
+    static final long TICK_MS = 10;
 
     private final Path folder = Folders.temporary("benchmark");
     private final ControllerCluster controllers;
@@ -42,7 +42,16 @@ final class Target implements AutoCloseable {
 
     /** What brokers call. */
     String leader() {
-        return controllers.awaitLeader().address();
+        return leaderNode().address();
+    }
+
+    ControllerNode leaderNode() {
+        return controllers.awaitLeader();
+    }
+
+    /** A temporary directory, which is deleted with the controllers. */
+    Path folder() {
+        return folder;
     }
 
     /** User and system time of all three processes. */

@@ -20,7 +20,7 @@ public final class EmbeddedMqctl {
      */
     public static int run(
             Path home, Map<String, String> environment, PrintStream out, PrintStream err, String... arguments) {
-        return Mqctl.commandLine(new Session(out, err, environment, home.toString(), false, false))
+        return Mqctl.commandLine(new Session(out, err, environment, home.toString(), false, false), arguments)
                 .registerConverter(Path.class, home::resolve)
                 .setOut(new PrintWriter(out, true, StandardCharsets.UTF_8))
                 .setErr(new PrintWriter(err, true, StandardCharsets.UTF_8))

@@ -16,12 +16,14 @@ import io.mqcontroller.mqctl.group.status.DescribeGroupCommand;
 import io.mqcontroller.mqctl.group.status.GroupCheckCommand;
 import io.mqcontroller.mqctl.group.status.ListGroupsCommand;
 import io.mqcontroller.mqctl.group.truncated.TruncatedCommand;
+import java.util.List;
 import picocli.CommandLine.Command;
 
 /** {@code mqctl group}: lists and describes broker groups, elects masters, removes dead replicas. */
-@Command(
-        name = "group",
-        subcommands = {
+@Command(name = "group", description = "Shows, adds and retires broker groups, switches masters, and repairs replicas.")
+public final class GroupCommand extends CommandGroup {
+    /** The subcommands, which {@link CommandTree} adds. */
+    static final List<Class<?>> COMMANDS = List.of(
             ListGroupsCommand.class,
             DescribeGroupCommand.class,
             GroupCheckCommand.class,
@@ -36,7 +38,5 @@ import picocli.CommandLine.Command;
             RebuildCommand.class,
             AddGroupCommand.class,
             RetireGroupCommand.class,
-            ExpectCommand.class
-        },
-        description = "Shows, adds and retires broker groups, switches masters, and repairs replicas.")
-public final class GroupCommand extends CommandGroup {}
+            ExpectCommand.class);
+}

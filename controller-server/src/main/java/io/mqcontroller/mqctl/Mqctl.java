@@ -46,7 +46,19 @@ import picocli.CommandLine.UnmatchedArgumentException;
         versionProvider = Mqctl.Versions.class,
         sortOptions = false,
         synopsisSubcommandLabel = "COMMAND",
-        subcommands = {
+        description = "Inspects and administers mqcontroller clusters and their RocketMQ broker groups.",
+        footer = {
+            "",
+            "Exit codes: 0 success, 1 failure, 2 usage error, 3 controllers unavailable, 4 not possible in"
+                    + " the current state.",
+            "\"mqctl health\" has its own exit codes: 0 ok, 1 degraded, 2 down, 64 usage error.",
+            "Environment: MQCTL_ENDPOINTS and MQCTL_CONTEXT set the defaults of --endpoints and --context."
+                    + " MQCTL_CONTEXTS names the contexts file. NO_COLOR=1 disables colours."
+        })
+public final class Mqctl implements Runnable {
+
+    /** The subcommands, which {@link CommandTree} adds. */
+    private static final List<Class<?>> COMMANDS = List.of(
             StatusCommand.class,
             HealthCommand.class,
             DoctorCommand.class,
@@ -73,18 +85,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
             DebugCommand.class,
             ContextCommand.class,
             HelpCommand.class,
-            PagesCommand.class
-        },
-        description = "Inspects and administers mqcontroller clusters and their RocketMQ broker groups.",
-        footer = {
-            "",
-            "Exit codes: 0 success, 1 failure, 2 usage error, 3 controllers unavailable, 4 not possible in"
-                    + " the current state.",
-            "\"mqctl health\" has its own exit codes: 0 ok, 1 degraded, 2 down, 64 usage error.",
-            "Environment: MQCTL_ENDPOINTS and MQCTL_CONTEXT set the defaults of --endpoints and --context."
-                    + " MQCTL_CONTEXTS names the contexts file. NO_COLOR=1 disables colours."
-        })
-public final class Mqctl implements Runnable {
+            PagesCommand.class);
+
     @Mixin
     @SuppressWarnings("unused") // picocli's
     private final Session session;
@@ -139,12 +141,14 @@ public final class Mqctl implements Runnable {
     }
 
     static int run(Session session, String... args) {
-        return commandLine(session).execute(args);
+        return commandLine(session, args).execute(args);
     }
 
-    /** The whole tree of commands. */
-    static CommandLine commandLine(Session session) {
-        return commandsFirst(new CommandLine(new Mqctl(session), SessionCommand.factory(session)))
+    /** The commands that these arguments need. Without arguments, it is the whole tree. */
+    static CommandLine commandLine(Session session, String... args) {
+        CommandLine root = new CommandLine(new Mqctl(session), SessionCommand.factory(session));
+        CommandTree.add(root, COMMANDS, List.of(args));
+        return commandsFirst(root)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setHelpFactory((command, colours) -> new CommandHelp(command, colours, false))
                 .setExecutionExceptionHandler((failure, command, parsed) -> onFailure(failure, command, session))

@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 class HelpTest {
-    private static CommandLine root() {
+    private static CommandLine root(String... args) {
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-        return Mqctl.commandLine(new Session(nowhere, nowhere, Map.of(), "/nowhere", false, false));
+        return Mqctl.commandLine(new Session(nowhere, nowhere, Map.of(), "/nowhere", false, false), args);
     }
 
     private static List<CommandLine> below(CommandLine command) {
@@ -28,6 +28,29 @@ class HelpTest {
             }
         }
         return all;
+    }
+
+    private static List<String> commandsFor(String words) {
+        return below(root(words.split(" "))).stream()
+                .map(CommandLine::getCommandName)
+                .toList();
+    }
+
+    @Test
+    void onlyTheNamedCommandIsBuilt() {
+        assertEquals(List.of("status"), commandsFor("status --help"));
+        assertEquals(List.of("health"), commandsFor("--context status --headers --timeout=1s health"));
+        assertEquals(List.of("group", "describe"), commandsFor("group -o json describe list"));
+    }
+
+    @Test
+    void theHelpAndAnUnknownWordGetAllCommands() {
+        List<String> all = commandsFor("");
+        for (String words :
+                List.of("help status", "--help status", "statsu status", "--context status", "-ojson status")) {
+            assertEquals(all, commandsFor(words), words);
+        }
+        assertTrue(commandsFor("group lsit").containsAll(List.of("list", "describe")));
     }
 
     @Test

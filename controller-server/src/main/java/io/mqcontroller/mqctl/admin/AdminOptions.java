@@ -6,7 +6,6 @@ import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Endpoint;
 import io.mqcontroller.wire.client.ExitCode;
 import io.mqcontroller.wire.client.Login;
-import io.mqcontroller.wire.json.Mappers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +17,7 @@ import javax.net.ssl.SSLSocketFactory;
 import picocli.CommandLine.Option;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Holds the options with which {@code mqctl} reaches name servers and brokers. */
 public final class AdminOptions {
@@ -66,7 +66,7 @@ public final class AdminOptions {
 
     static Login.User read(Path file) throws CallException {
         try {
-            JsonNode keys = Mappers.yaml().readTree(FileText.read(file));
+            JsonNode keys = YAMLMapper.shared().readTree(FileText.read(file));
             if (keys.hasNonNull("accessKey") && keys.hasNonNull("secretKey")) {
                 return new Login.User(
                         keys.path("accessKey").asString(),

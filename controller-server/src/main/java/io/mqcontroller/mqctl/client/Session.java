@@ -10,6 +10,8 @@ import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.Endpoint;
 import io.mqcontroller.wire.client.ExitCode;
 import io.mqcontroller.wire.client.Login;
+import java.io.BufferedWriter;
+import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -228,13 +230,18 @@ public final class Session {
     }
 
     public void print(Report report) {
-        printRaw(rendered(report, isLive() ? terminalSize().columns() : Integer.MAX_VALUE));
+        renderer(isLive() ? terminalSize().columns() : Integer.MAX_VALUE)
+                .write(report, new BufferedWriter(new OutputStreamWriter(out, out.charset())));
     }
 
     /** The report as it would be printed. */
     public String rendered(Report report, int width) {
+        return renderer(width).render(report);
+    }
+
+    private Renderer renderer(int width) {
         boolean coloured = terminal && environment.getOrDefault("NO_COLOR", "").isEmpty();
-        return new Renderer(format, coloured, width, headers).render(report);
+        return new Renderer(format, coloured, width, headers);
     }
 
     /** Of the terminal on which a person sees the output. */

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 /**
  * A cell of a table.
@@ -13,6 +14,7 @@ import java.util.Objects;
  */
 public record Cell(String shown, String plain, Tone tone) {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
+    private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
 
     /** The colour of a cell on a terminal. */
     public enum Tone {
@@ -49,7 +51,7 @@ public record Cell(String shown, String plain, Tone tone) {
 
     /** Text that a client chose, without the control characters that a terminal would act on. */
     public static Cell text(String text) {
-        return of(text.isEmpty() ? Table.NOTHING : text.replaceAll("\\p{Cc}", "?"));
+        return of(text.isEmpty() ? Table.NOTHING : CONTROL.matcher(text).replaceAll("?"));
     }
 
     /** A time in the local zone; plain in UTC. */

@@ -1,11 +1,19 @@
 package io.mqcontroller.mqctl.report;
 
-import io.mqcontroller.wire.json.Mappers;
+import io.mqcontroller.wire.json.Fields;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.util.List;
 import java.util.stream.Collectors;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.PrettyPrinter;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.util.DefaultIndenter;
 import tools.jackson.core.util.DefaultPrettyPrinter;
-import tools.jackson.databind.ObjectWriter;
 
 /** Prints reports in the chosen format. */
 public final class Renderer {
@@ -32,27 +40,45 @@ public final class Renderer {
 
     /** Ends with a line break, unless there is nothing to say. */
     public String render(Report report) {
-        return switch (format) {
-            case json -> json(report);
-            case yaml -> yaml(report);
-            case table -> forPeople(report);
-            case plain -> plain(report);
-        };
+        StringWriter text = new StringWriter();
+        write(report, text);
+        return text.toString();
     }
 
-    private static String json(Report report) {
-        ObjectWriter indented = Mappers.json()
-                .writer()
-                .with(new DefaultPrettyPrinter().withArrayIndenter(DefaultIndenter.SYSTEM_LINEFEED_INSTANCE));
-        return indented.writeValueAsString(report.fields()) + "\n";
+    /** Writes the same text without holding its JSON or YAML in memory, and flushes it. */
+    public void write(Report report, Writer out) {
+        try {
+            switch (format) {
+                case json -> {
+                    writeFields(report, Json.FACTORY.createGenerator(new Json(), out));
+                    out.write('\n');
+                }
+                case yaml -> writeFields(report, YamlOutput.generator(out));
+                case table -> out.write(forPeople(report));
+                case plain -> out.write(plain(report));
+            }
+            out.flush();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
-    /** Jackson leaves the Unicode separators unescaped, which end a line in YAML 1.1. They occur only within quotes. */
-    private static String yaml(Report report) {
-        return Mappers.yaml()
-                .writeValueAsString(report.fields())
-                .replace("\u2028", "\\L")
-                .replace("\u2029", "\\P");
+    private static void writeFields(Report report, JsonGenerator generator) {
+        try (generator) {
+            Fields.write(generator, report.fields());
+        }
+    }
+
+    /** Indents JSON. A report that fails halfway must not look complete, so closing a generator does not end its objects. */
+    private static final class Json extends ObjectWriteContext.Base {
+        static final JsonFactory FACTORY = JsonFactory.builderWithJackson2Defaults()
+                .disable(StreamWriteFeature.AUTO_CLOSE_TARGET, StreamWriteFeature.AUTO_CLOSE_CONTENT)
+                .build();
+
+        @Override
+        public PrettyPrinter getPrettyPrinter() {
+            return new DefaultPrettyPrinter().withArrayIndenter(DefaultIndenter.SYSTEM_LINEFEED_INSTANCE);
+        }
     }
 
     /** Rows; of what has no table its lines, so that there is something to read. */

@@ -12,8 +12,8 @@ import io.mqcontroller.proto.controller.SlaveLag;
 import io.mqcontroller.proto.controller.TruncatedTopic;
 import io.mqcontroller.proto.controller.TruncationSummary;
 import io.mqcontroller.wire.json.DurabilityView;
+import io.mqcontroller.wire.json.Fields;
 import io.mqcontroller.wire.json.JsonView;
-import io.mqcontroller.wire.json.Mappers;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
@@ -116,7 +116,7 @@ final class DetailsJson {
     private DetailsJson() {}
 
     static byte[] of(GroupDetails details) {
-        return Mappers.json().writeValueAsBytes(GROUP.fields(details));
+        return ConsoleJson.bytes(json -> Fields.write(json, GROUP.fields(details)));
     }
 
     private static Map<String, @Nullable Object> fields(ReplicaDetails replica) {

@@ -5,8 +5,8 @@ import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.proto.controller.GroupProblem;
 import io.mqcontroller.proto.controller.GroupProblems;
 import io.mqcontroller.proto.controller.MentionedReplica;
+import io.mqcontroller.wire.json.Fields;
 import io.mqcontroller.wire.json.JsonView;
-import io.mqcontroller.wire.json.Mappers;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.core.JsonGenerator;
@@ -35,7 +35,7 @@ final class ProblemJson {
     static String text(ProblemReport report, Optional<ElectionPause> pause) {
         Map<String, Object> fields = SUMMARY.fields(report.summary());
         pause.ifPresent(paused -> fields.put("pause", RowJson.fields(paused)));
-        return Mappers.json().writeValueAsString(fields);
+        return ConsoleJson.text(json -> Fields.write(json, fields));
     }
 
     /** A problem in short. */

@@ -13,8 +13,8 @@ import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.server.messages.EventAnswers;
+import io.mqcontroller.wire.json.Fields;
 import io.mqcontroller.wire.json.JsonView;
-import io.mqcontroller.wire.json.Mappers;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +72,7 @@ final class RowJson {
         }
         if (group.pause().isPresent()) {
             json.writeName("pause");
-            Mappers.json().writeValue(json, fields(group.pause().get()));
+            Fields.write(json, fields(group.pause().get()));
         }
         if (row.phase() != Lifecycle.Phase.SERVING) {
             json.writeStringProperty("phase", row.phase().code());
@@ -134,7 +134,7 @@ final class RowJson {
         Map<String, Object> fields = EVENT.fields(EventAnswers.of(seen));
         fields.put("key", keyOf(seen.event()));
         fields.put("causeDetail", seen.event().cause().detail());
-        Mappers.json().writeValue(json, fields);
+        Fields.write(json, fields);
     }
 
     static void write(JsonGenerator json, Sample sample) {

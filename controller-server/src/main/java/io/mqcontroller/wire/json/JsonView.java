@@ -1,5 +1,6 @@
 package io.mqcontroller.wire.json;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.MapEntry;
@@ -13,13 +14,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts one type of protobuf message to the fields of a JSON object, for {@link Mappers}.
+ * Converts one type of protobuf message to the fields of a JSON object, for {@link Fields}.
  *
  * <p>By default each field of the schema appears under its name in lowerCamelCase, so a new field needs no code here. An enum is
  * its name in lower case, and a message or optional field that is not set is null. A view lists only where the released JSON
@@ -30,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 public final class JsonView<M extends Message> {
 
     private static final Object ABSENT = new Object();
+
+    /** The views of nested messages that no other view replaces. */
+    private static final Map<Descriptor, JsonView<Message>> PLAIN_VIEWS = new ConcurrentHashMap<>();
 
     /** @param isEmpty whether the message has the default value there */
     private record Field<M>(Function<M, @Nullable Object> value, Predicate<M> isEmpty) {}
@@ -66,7 +71,9 @@ public final class JsonView<M extends Message> {
         } else if (value instanceof List<?> list) {
             return list.stream().map(element -> plain(field, element)).toList();
         } else if (value instanceof Message message) {
-            return of(message).fields(message);
+            return PLAIN_VIEWS
+                    .computeIfAbsent(message.getDescriptorForType(), _ -> of(message))
+                    .fields(message);
         }
         return value instanceof EnumValueDescriptor constant
                 ? constant.getName().toLowerCase(Locale.ROOT)

@@ -22,7 +22,7 @@ import io.mqcontroller.proto.controller.GroupProblem;
 import io.mqcontroller.proto.controller.ReplicaDetails;
 import io.mqcontroller.shared.net.Addresses;
 import io.mqcontroller.shared.text.Plural;
-import java.util.ArrayList;
+import io.mqcontroller.wire.json.Fields;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -122,7 +122,6 @@ public final class GroupReports {
                 .showIfUsed("DRAINED")
                 .showToPeopleIfUsed("SINCE")
                 .showToPeopleIfUsed("PROBLEM");
-        List<Object> fields = new ArrayList<>();
         for (GroupDetails group : groups) {
             table.row(
                     group.getGroup().getCluster(),
@@ -138,9 +137,10 @@ public final class GroupReports {
                     drained(group),
                     group.hasProblem() ? Problems.since(group.getProblem().getSinceWallMs()) : Table.NOTHING,
                     problem(group));
-            fields.add(GroupJson.fields(group));
         }
-        return new Report("Groups").field("groups", fields).table(table);
+        return new Report("Groups")
+                .field("groups", Fields.lazily(groups, GroupJson::fields))
+                .table(table);
     }
 
     /** The state describes the replicas, but people must not read "ok" beside an open loss. */

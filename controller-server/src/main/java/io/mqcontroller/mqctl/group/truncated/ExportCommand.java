@@ -10,7 +10,7 @@ import io.mqcontroller.proto.controller.TruncationResponse;
 import io.mqcontroller.shared.text.Plural;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
-import io.mqcontroller.wire.json.Mappers;
+import io.mqcontroller.wire.json.Fields;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -24,9 +24,10 @@ import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.StreamWriteFeature;
 import tools.jackson.core.exc.JacksonIOException;
-import tools.jackson.databind.ObjectWriter;
+import tools.jackson.core.json.JsonFactory;
 
 /** {@code mqctl group truncated export}: streams saved messages as JSON Lines, holding one body at a time. */
 @Command(name = "export", description = "Writes truncated messages with their bodies and properties as JSON Lines.")
@@ -79,9 +80,11 @@ final class ExportCommand extends SavedMessagesCommand {
     }
 
     private void export(TruncationClient client, List<Loss> losses, OutputStream out) throws CallException {
-        ObjectWriter lines =
-                Mappers.json().writer().withRootValueSeparator("").without(StreamWriteFeature.AUTO_CLOSE_TARGET);
-        try (JsonGenerator json = lines.createGenerator(out)) {
+        JsonFactory lines = JsonFactory.builderWithJackson2Defaults()
+                .rootValueSeparator("")
+                .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
+                .build();
+        try (JsonGenerator json = lines.createGenerator(ObjectWriteContext.empty(), out)) {
             for (Loss loss : losses) {
                 client.ask(loss, request(TruncationAction.TRUNCATION_ACTION_EXPORT), page -> {
                     add(json, loss, page);
@@ -121,7 +124,7 @@ final class ExportCommand extends SavedMessagesCommand {
         fields.put("bodyCompression", first.getBodyCompression().isEmpty() ? null : first.getBodyCompression());
         fields.put("bodyEncoding", text ? "utf-8" : "base64");
         json.writeStartObject();
-        fields.forEach(json::writePOJOProperty);
+        Fields.writeProperties(json, fields);
         json.writeName("body");
         if (text) {
             json.writeString(new InputStreamReader(body.newInput(), StandardCharsets.UTF_8), -1);

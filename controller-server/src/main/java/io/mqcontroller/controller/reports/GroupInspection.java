@@ -49,6 +49,7 @@ import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.ReplicaDetails;
 import io.mqcontroller.proto.controller.UnfitCode;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -95,11 +96,13 @@ public final class GroupInspection {
         int limit = query.limit() <= 0 ? MAX_PAGE : Math.min(query.limit(), MAX_PAGE);
         problems.refreshCopies();
         List<BrokerGroup> found = new ArrayList<>();
-        state.groups().forEach((key, group) -> {
-            if (found.size() <= limit && matches(query, key)) {
+        for (BrokerGroup group : candidates(state, query)) {
+            if (found.size() > limit) {
+                break;
+            } else if (matches(query, group.key())) {
                 found.add(group);
             }
-        });
+        }
         boolean more = found.size() > limit;
         GroupsReply.Builder reply = GroupsReply.newBuilder().setMore(more);
         found.stream().limit(limit).forEach(group -> reply.addGroups(details(group, state, query)));
@@ -116,6 +119,16 @@ public final class GroupInspection {
                     .matching((key, address) -> hasName(query, key) && !isReplica(state, key, address), clock.nowMs()));
         }
         return reply.build();
+    }
+
+    /** Elections wait while the loop builds a page, so that must not take a scan of all groups. */
+    private static Collection<BrokerGroup> candidates(ClusterMetadata state, GroupQuery query) {
+        return query.brokerName().isEmpty()
+                ? query.after()
+                        .map(state.groups()::tailMap)
+                        .orElse(state.groups())
+                        .values()
+                : state.groupsNamed(query.brokerName());
     }
 
     private static boolean isReplica(ClusterMetadata state, GroupKey key, String address) {

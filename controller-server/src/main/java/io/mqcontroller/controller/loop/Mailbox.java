@@ -52,6 +52,11 @@ final class Mailbox {
         depth.incrementAndGet();
         if (event instanceof ControllerEvent.Committed committed) {
             committedBytes.addAndGet(committed.roughBytes());
+            // Whatever needs these entries is an urgent event behind them. A follower otherwise replays them in its
+            // next regular turn,
+            // and leaves the processor to the disk thread, which the leader waits for.
+            queue.add(event);
+            return;
         }
         queue.add(event);
         if (event.isUrgent() && !(requestsWait && event instanceof ControllerEvent.Ask)) {

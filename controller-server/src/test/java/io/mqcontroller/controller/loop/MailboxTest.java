@@ -16,7 +16,9 @@ import io.mqcontroller.raft.core.LogPosition;
 import io.mqcontroller.raft.core.ProposalId;
 import io.mqcontroller.raft.node.StateMachine;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
 class MailboxTest {
@@ -39,6 +41,21 @@ class MailboxTest {
         assertFalse(machine.isBehind());
         assertEquals(taken - 1, mailbox.take(Integer.MAX_VALUE, 0).size());
         assertEquals(0, mailbox.depth());
+    }
+
+    /** An early return of the first call would have only the committed entries. */
+    @Test
+    void committedEntriesWaitForTheEventThatNeedsThem() throws Exception {
+        FutureTask<List<ControllerEvent>> turn = new FutureTask<>(() -> mailbox.take(10, TimeUnit.HOURS.toMillis(1)));
+        Thread loop = Thread.ofPlatform().daemon().start(turn);
+        await().until(() -> LockSupport.getBlocker(loop) == mailbox);
+        ControllerEvent committed = new ControllerEvent.Committed(List.of(entry(1, 1)));
+        mailbox.put(committed);
+        Thread.sleep(50);
+        ControllerEvent leading = new ControllerEvent.Leading(2);
+        mailbox.put(leading);
+
+        assertEquals(List.of(committed, leading), turn.get());
     }
 
     private static Entry entry(long index, int bytes) {

@@ -30,6 +30,7 @@ public final class EventHistory implements HistorySink {
     private long lastRestoredMembersIndex = -1;
     private long count;
     private long amendments;
+    private long setChangeCount;
     private volatile Runnable listener = () -> {};
 
     /** @param wallMs clock for the time of day, for display only */
@@ -99,7 +100,9 @@ public final class EventHistory implements HistorySink {
     }
 
     private void keep(Seen seen) {
-        (seen.event().kind() == Kind.SYNC_STATE_SET_CHANGED ? setChanges : others).addLast(new Slot(count++, seen));
+        boolean setChange = seen.event().kind() == Kind.SYNC_STATE_SET_CHANGED;
+        setChangeCount += setChange ? 1 : 0;
+        (setChange ? setChanges : others).addLast(new Slot(count++, seen));
         if (setChanges.size() + others.size() > capacity) {
             (setChanges.size() > others.size() ? setChanges : others).removeFirst();
         }
@@ -139,9 +142,11 @@ public final class EventHistory implements HistorySink {
         return amendments;
     }
 
-    /** A number that grows with every change. */
-    public synchronized long revision() {
-        return count + amendments;
+    /** Counts the changes of the history: new events about SyncStateSets, and all others. */
+    public record Revision(long setChanges, long others) {}
+
+    public synchronized Revision revision() {
+        return new Revision(setChangeCount, count - setChangeCount + amendments);
     }
 
     /** All events, the oldest first. */

@@ -3,6 +3,7 @@ package io.mqcontroller.server.daemon;
 import static io.mqcontroller.shared.log.Quoted.quoted;
 
 import io.mqcontroller.controller.history.EventHistory;
+import io.mqcontroller.controller.history.EventHistory.Revision;
 import io.mqcontroller.proto.controller.SavedHistory;
 import io.mqcontroller.server.messages.EventAnswers;
 import io.mqcontroller.shared.files.FileSync;
@@ -24,6 +25,11 @@ final class HistoryFile implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryFile.class);
     private static final int FORMAT = 1;
     private static final long SAVE_INTERVAL_MS = 1_000;
+
+    /** So many unsaved changes of SyncStateSets displace each other from the history within seconds. */
+    private static final int FLOOD = 500;
+
+    private static final int MAX_POSTPONED = 9;
     private static final long CLOSE_WAIT_MS = 500;
 
     private final Path file;
@@ -34,7 +40,8 @@ final class HistoryFile implements AutoCloseable {
         thread.setDaemon(true);
         return thread;
     });
-    private long savedRevision;
+    private Revision savedRevision = new Revision(0, 0);
+    private int postponed;
     private boolean failing;
 
     private HistoryFile(Path file, LongSupplier storeNumber, EventHistory history) {
@@ -47,7 +54,8 @@ final class HistoryFile implements AutoCloseable {
     static HistoryFile open(Path store, LongSupplier storeNumber, EventHistory history) {
         HistoryFile opened = new HistoryFile(store.resolve("history"), storeNumber, history);
         opened.restore();
-        opened.writer.scheduleWithFixedDelay(opened::save, SAVE_INTERVAL_MS, SAVE_INTERVAL_MS, TimeUnit.MILLISECONDS);
+        opened.writer.scheduleWithFixedDelay(
+                opened::saveIfDue, SAVE_INTERVAL_MS, SAVE_INTERVAL_MS, TimeUnit.MILLISECONDS);
         return opened;
     }
 
@@ -71,9 +79,25 @@ final class HistoryFile implements AutoCloseable {
         }
     }
 
+    private void saveIfDue() {
+        if (mayPostpone(savedRevision, history.revision(), postponed)) {
+            postponed++;
+        } else {
+            postponed = 0;
+            save();
+        }
+    }
+
+    /** A save encodes all events and syncs twice, on the Raft log's disk. During a flood that would slow the changes on every controller. */
+    static boolean mayPostpone(Revision saved, Revision now, int postponed) {
+        return now.others() == saved.others()
+                && now.setChanges() - saved.setChanges() >= FLOOD
+                && postponed < MAX_POSTPONED;
+    }
+
     private void save() {
-        long revision = history.revision();
-        if (revision == savedRevision) {
+        Revision revision = history.revision();
+        if (revision.equals(savedRevision)) {
             return;
         }
         try {

@@ -1,8 +1,11 @@
 package io.mqcontroller.server.daemon;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.history.EventHistory;
+import io.mqcontroller.controller.history.HistoryEvent;
 import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.EventKind;
 import io.mqcontroller.proto.controller.GroupName;
@@ -11,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,6 +85,25 @@ class HistoryFileTest {
         assertEquals(10, kept.size());
         assertEquals(events.get(0), kept.get(0));
         assertEquals(49, kept.get(9).getIndex());
+    }
+
+    @Test
+    void onlyAFloodOfSetChangesPostponesASaveAndNotForLong() {
+        EventHistory history = new EventHistory(10, () -> 7);
+        EventHistory.Revision saved = history.revision();
+        HistoryEvent setChange = EventAnswers.read(
+                        event(EventKind.SYNC_STATE_SET_CHANGED, 1).build())
+                .event();
+        history.add(setChange);
+        assertFalse(HistoryFile.mayPostpone(saved, history.revision(), 0));
+
+        Collections.nCopies(1_000, setChange).forEach(history::add);
+        assertTrue(HistoryFile.mayPostpone(saved, history.revision(), 0));
+        assertFalse(HistoryFile.mayPostpone(saved, history.revision(), 9));
+
+        history.add(
+                EventAnswers.read(event(EventKind.MASTER_CHANGED, 2).build()).event());
+        assertFalse(HistoryFile.mayPostpone(saved, history.revision(), 0));
     }
 
     @Test

@@ -204,7 +204,7 @@ final class AgentAssembly {
         store.retention().start(storeJobs);
         agent.start();
         if (Feature.WARM_UP.isAvailable()) {
-            JobKind.WARM_UP.execute(new PromotionWarmUp(
+            JobKind.WARM_UP.after(PromotionWarmUp.AFTER_START_MS).execute(new PromotionWarmUp(
                     peers,
                     ownAddress.get(),
                     store.logOf(ownAddress.get()),

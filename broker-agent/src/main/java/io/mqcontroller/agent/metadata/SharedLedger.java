@@ -107,8 +107,6 @@ public final class SharedLedger {
         return reelections.get();
     }
 
-    // A promotion calls the following methods. They let TableWarmUp link their lambdas in advance.
-
     public void lead() {
         tell(SlaveLedger::lead);
     }

@@ -1,2 +1,2 @@
-/** Runs the code that a master needs before the promotion, so that its first clients do not wait for the JVM. */
+/** Prepares the code of a role change in advance, so that clients do not wait for the JVM. */
 package io.mqcontroller.agent.boot.warmup;

@@ -92,17 +92,6 @@ public final class BrokerTables implements ReplicatedState {
         durableTopics = new DurableTopics(broker.getTopicConfigManager(), topics);
         // The journals keep what a failed flush has not written.
         jobs.add(JobKind.FLUSH_TABLES).repeat(this::flush);
-        JobKind.WARM_UP.execute(BrokerTables::warmUp);
-    }
-
-    private static void warmUp() {
-        try {
-            TableWarmUp.run();
-        } catch (IOException e) {
-            LOG.info(
-                    "agent: the warm-up of tables ended early, so the first role change may be slower: {}",
-                    e.toString());
-        }
     }
 
     /** Adds a table to those that slaves replicate and a switchover waits for. To be called before the broker's first role. */

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.Test;
 class JsonWarmUpTest {
     @Test
     void theClassesOfASendExist() {
-        assertDoesNotThrow(RequestWarmUp::initializeClasses);
+        for (String name : ClassWarmUp.OF_ROCKETMQ) {
+            assertDoesNotThrow(() -> Class.forName("org.apache.rocketmq." + name));
+        }
     }
 
     @Test

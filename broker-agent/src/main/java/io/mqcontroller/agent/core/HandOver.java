@@ -35,7 +35,7 @@ final class HandOver implements AgentTask {
     private static final long STOP_PAUSE_MS = 1_000;
     private static final long POLL_MS = 10;
     private static final long PAUSED_POLL_MS = 1;
-    /** A response needs the permit until it is in its socket. */
+    /** A response needs the permit until it is in its socket. It waits for the commit log only, so the time counts from there. */
     private static final long ANSWER_MS = 5;
 
     private static final HandOverOrder NO_ORDER = stopOrder(0);
@@ -54,6 +54,7 @@ final class HandOver implements AgentTask {
     private long deadlineMs;
     private long pausedAtMs;
     private long pollDueMs;
+    private long answeredAtMs;
 
     private enum Phase {
         NONE,
@@ -233,6 +234,7 @@ final class HandOver implements AgentTask {
     void onPaused(long number) {
         if (phase == Phase.PAUSING && order.number() == number) {
             phase = Phase.CATCHING_UP;
+            answeredAtMs = Long.MAX_VALUE;
             pollDueMs = shared.nowMs;
         }
     }
@@ -245,11 +247,22 @@ final class HandOver implements AgentTask {
         pollDueMs = shared.nowMs + (isPaused() ? PAUSED_POLL_MS : POLL_MS);
         if (phase == Phase.APPROACHING && whyNotReady().isEmpty()) {
             pause();
-        } else if (phase == Phase.CATCHING_UP && isCaughtUp()) {
-            phase = Phase.ANSWERING;
-            deadlineMs = shared.nowMs + ANSWER_MS;
-        } else if (phase == Phase.ANSWERING && shared.nowMs >= deadlineMs) {
+        } else if (phase == Phase.CATCHING_UP) {
+            catchUp();
+        }
+        if (phase == Phase.ANSWERING && shared.nowMs >= deadlineMs) {
             give();
+        }
+    }
+
+    private void catchUp() {
+        boolean caughtUp = isCaughtUp();
+        if (caughtUp || connectedMembers().allMatch(this::hasLog)) {
+            answeredAtMs = Math.min(answeredAtMs, shared.nowMs + ANSWER_MS);
+        }
+        if (caughtUp) {
+            phase = Phase.ANSWERING;
+            deadlineMs = answeredAtMs;
         }
     }
 
@@ -271,8 +284,12 @@ final class HandOver implements AgentTask {
     }
 
     private boolean hasEverything(SlaveProgress slave) {
+        return hasLog(slave) && slave.hasTables();
+    }
+
+    private boolean hasLog(SlaveProgress slave) {
         boolean inThisEpoch = slave.ackOffset() >= shared.report.epochStartOffset();
-        return inThisEpoch && slave.ackOffset() >= shared.report.maxOffset() && slave.hasTables();
+        return inThisEpoch && slave.ackOffset() >= shared.report.maxOffset();
     }
 
     private boolean hasTables() {

@@ -99,6 +99,18 @@ class HandOverTest {
     }
 
     @Test
+    void theLastResponsesLeaveWhileTheMetadataIsHandedOver() {
+        agent.master(1, 2, 3).lease(2_000);
+        ordered(ORDER, 100);
+        agent.slaves = List.of(new SlaveProgress(2, true, 100, false, false, -1, 0), slave(3, 100));
+        paused();
+        agent.pass(10).is(AgentState.MASTER);
+
+        agent.slaves = List.of(slave(2, 100), slave(3, 100));
+        agent.tick().is(AgentState.FENCED);
+    }
+
+    @Test
     void whoHasTheLogButNotTheOffsetsOfConsumersIsWaitedFor() {
         agent.master(1, 2, 3).lease(2_000);
         ordered(ORDER, 100);

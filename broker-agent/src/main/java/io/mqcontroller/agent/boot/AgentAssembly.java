@@ -83,6 +83,7 @@ final class AgentAssembly {
         store = new StoreAssembly(storeHost());
         clients = new ClientAssembly(
                 broker, config, launch.authentication(), fencing, store, addresses, () -> agent().status());
+        permit.onOpen(clients.forwarding().admission()::onPermit);
         monitor = clients.newMonitor(peers, this::agent);
         rebuilds = new RebuildRequests(
                 new StoreSetAside(StoreFiles.of(settings.properties())),
@@ -204,11 +205,13 @@ final class AgentAssembly {
         store.retention().start(storeJobs);
         agent.start();
         if (Feature.WARM_UP.isAvailable()) {
-            JobKind.WARM_UP.after(PromotionWarmUp.AFTER_START_MS).execute(new PromotionWarmUp(
-                    peers,
-                    ownAddress.get(),
-                    store.logOf(ownAddress.get()),
-                    broker.getNettyClientConfig().isUseTLS()));
+            JobKind.WARM_UP
+                    .after(PromotionWarmUp.AFTER_START_MS)
+                    .execute(new PromotionWarmUp(
+                            peers,
+                            ownAddress.get(),
+                            store.logOf(ownAddress.get()),
+                            broker.getNettyClientConfig().isUseTLS()));
         }
         jobs.add(JobKind.KEEP_ALIVE).repeatAfter(0, () -> LeaseQuestions.keepAlive(peers, ownAddress.get(), agent));
         jobs.add(JobKind.CHECK_REBUILD).repeat(() -> {

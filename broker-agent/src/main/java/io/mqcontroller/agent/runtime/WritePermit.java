@@ -31,6 +31,7 @@ public final class WritePermit {
     private final LongSupplier revokedEpoch;
     private volatile Term term = NONE;
     private volatile boolean paused;
+    private volatile Runnable opened = () -> {};
 
     public WritePermit() {
         this(() -> 0);
@@ -43,6 +44,11 @@ public final class WritePermit {
      */
     public WritePermit(LongSupplier revokedEpoch) {
         this.revokedEpoch = revokedEpoch;
+    }
+
+    /** @param listener runs on the agent's thread when writes may begin again, and must not block */
+    public void onOpen(Runnable listener) {
+        opened = listener;
     }
 
     /** The ticket of a write that begins now, or {@link #REFUSED}. */
@@ -78,12 +84,21 @@ public final class WritePermit {
      * @param endsAtNanos on the clock of {@link System#nanoTime()}
      */
     public void grant(long epoch, long endsAtNanos) {
-        term = new Term(positive(epoch), false, endsAtNanos);
+        begin(new Term(positive(epoch), false, endsAtNanos));
     }
 
     /** Grants a permit that ends only when the agent revokes it. The agent's thread only. */
     public void grantWithoutEnd(long epoch) {
-        term = new Term(positive(epoch), true, 0);
+        begin(new Term(positive(epoch), true, 0));
+    }
+
+    private void begin(Term next) {
+        Term last = term;
+        term = next;
+        // Afterwards, because the last term may end right before it is replaced.
+        if (!runs(last)) {
+            opened.run();
+        }
     }
 
     /** Revokes the permit: no write from now on. The agent's thread only. */
@@ -99,6 +114,7 @@ public final class WritePermit {
     /** Ends {@link #pause}. The agent's thread only. */
     public void resume() {
         paused = false;
+        opened.run();
     }
 
     /** The masterEpoch under which the permit was ended from outside, or 0. */

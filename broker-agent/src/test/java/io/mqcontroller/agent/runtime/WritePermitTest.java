@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -18,6 +20,21 @@ class WritePermitTest {
         assertFalse(permit.holds(WritePermit.REFUSED));
         assertFalse(permit.holds(0));
         assertEquals(0, permit.remainingMs());
+    }
+
+    @Test
+    void announcesEachOpeningButNoRenewal() {
+        List<Long> tickets = new ArrayList<>();
+        permit.onOpen(() -> tickets.add(permit.enter()));
+
+        permit.grantWithoutEnd(3);
+        permit.grantWithoutEnd(3);
+        permit.pause();
+        permit.resume();
+        permit.grant(3, System.nanoTime() - 1);
+        permit.grantWithoutEnd(4);
+
+        assertEquals(List.of(3L, 3L, 4L), tickets);
     }
 
     @Test

@@ -38,7 +38,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class RequestAdmission {
-    /** The permit announces no change, so it is polled while requests are held. */
+    /** The commit rule announces no change, so it is polled while requests wait for the minimum. */
     private static final long HOLDING_POLL_MS = 1;
 
     private static final long IDLE_POLL_MS = 100;
@@ -103,6 +103,11 @@ public final class RequestAdmission {
     /** To be called before the set is effective: a write in between would be rejected. */
     public void onSyncStateSet(boolean hasMinimum) {
         report(() -> queue.onSyncStateSet(hasMinimum));
+    }
+
+    /** Starts the requests that wait for the write permit. */
+    public void onPermit() {
+        LockSupport.unpark(timer);
     }
 
     public void onDemotion() {
@@ -263,10 +268,13 @@ public final class RequestAdmission {
         String target = now.routeOfSends() == Route.FORWARD ? master.get().orElse("") : "";
         queue.advance(nowMs.getAsLong(), now, target);
         event.run();
-        if (queue.isHolding() && pollMs != HOLDING_POLL_MS) {
+        long lastPollMs = pollMs;
+        pollMs = queue.isHolding() && now == RoutingState.BELOW_MINIMUM
+                ? HOLDING_POLL_MS
+                : queue.isEmpty() ? IDLE_POLL_MS : AdmissionQueue.SWEEP_MS;
+        if (queue.isHolding() && pollMs < lastPollMs) {
             LockSupport.unpark(timer);
         }
-        pollMs = queue.isHolding() ? HOLDING_POLL_MS : queue.isEmpty() ? IDLE_POLL_MS : AdmissionQueue.SWEEP_MS;
         return queue.takeDecisions();
     }
 

@@ -20,8 +20,8 @@ record BrokerRoleSteps(
         RouteHandover routes,
         Job smallFileSync)
         implements StoreRoleSwitch.Broker {
-    /** The join and the first writes get the disk first. */
-    private static final long SYNC_AFTER_SWITCH_MS = 300;
+    /** The join and the first writes get the disk and the CPU first. */
+    private static final long FIRST_WRITES_MS = 300;
 
     @Override
     public void stopWriting() throws InterruptedException {
@@ -44,12 +44,13 @@ record BrokerRoleSteps(
         // Name servers take the topics of a new master only under a version that is newer than the last master's.
         broker.getTopicConfigManager().getDataVersion().nextVersion(epoch);
         virtualIp.follow(leading.orElse(null));
-        smallFileSync.wakeAfter(SYNC_AFTER_SWITCH_MS);
+        smallFileSync.wakeAfter(FIRST_WRITES_MS);
+        boolean firstRole = broker.isIsolated();
         broker.getReplicasManager().setFenced(false);
         if (leading.isPresent()) {
             register();
         } else {
-            routes.begin().thenRun(this::register);
+            routes.beginAfter(firstRole ? 0 : FIRST_WRITES_MS).thenRun(this::register);
         }
     }
 

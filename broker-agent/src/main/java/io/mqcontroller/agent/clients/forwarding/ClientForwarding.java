@@ -199,6 +199,7 @@ public final class ClientForwarding {
 
     /** Forwards from now on what clients address to the master, whenever this broker has no permit. Does not wait. */
     public void beginSwitchover() {
+        masters.expectElection();
         formerMasterUntilMs = nowMs.getAsLong() + relayMs;
         quietFromMs = nowMs.getAsLong() + QUIET_MS;
         relay.onRoleChange();

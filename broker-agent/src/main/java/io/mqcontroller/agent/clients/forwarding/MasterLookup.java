@@ -39,6 +39,11 @@ final class MasterLookup {
         doubted = false;
     }
 
+    /** Leaves the next period to the election, whose result the agent learns before the name servers do. */
+    synchronized void expectElection() {
+        lookedUpNanos = System.nanoTime();
+    }
+
     /** This broker itself after its promotion, or after a switchover that was called off. */
     Optional<String> current() {
         if (hasPermit.getAsBoolean()) {

@@ -18,9 +18,14 @@ public record RouteHandover(BooleanSupplier listedAsMaster, long timeoutMs) {
 
     /** Completes when this broker may change its registration, and at the timeout even if a name server hangs. */
     public CompletableFuture<Void> begin() {
+        return beginAfter(0);
+    }
+
+    /** The same without a lookup during this part of the timeout. */
+    public CompletableFuture<Void> beginAfter(long delayMs) {
         CompletableFuture<Void> done =
                 new CompletableFuture<Void>().completeOnTimeout(null, timeoutMs, TimeUnit.MILLISECONDS);
-        Job poll = new Job(JobKind.HAND_OVER_ROUTE).repeatAfter(0, () -> {
+        Job poll = new Job(JobKind.HAND_OVER_ROUTE).repeatAfter(delayMs, () -> {
             if (!listedAsMaster.getAsBoolean()) {
                 done.complete(null);
             }

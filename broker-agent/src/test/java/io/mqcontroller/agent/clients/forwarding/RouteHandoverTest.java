@@ -19,6 +19,15 @@ class RouteHandoverTest {
     }
 
     @Test
+    void asksNoNameServerDuringItsDelay() {
+        AtomicInteger lookups = new AtomicInteger();
+        CompletableFuture<Void> handover =
+                new RouteHandover(() -> lookups.incrementAndGet() < 0, 50).beginAfter(600_000);
+        await().until(handover::isDone);
+        assertEquals(0, lookups.get());
+    }
+
+    @Test
     void endsAlthoughANameServerHangs() {
         CompletableFuture<Boolean> response = new CompletableFuture<>();
         CompletableFuture<Void> handover = new RouteHandover(response::join, 50).begin();

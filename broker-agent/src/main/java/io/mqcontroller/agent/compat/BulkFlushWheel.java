@@ -67,6 +67,11 @@ public final class BulkFlushWheel extends TimerWheel {
         return count;
     }
 
+    /** Whether this slot names a time. Reading all slots through {@link #getRawSlot} would delay each start by seconds. */
+    public boolean hasTime(int index) {
+        return slots.getLong(index * Slot.SIZE) > 0;
+    }
+
     @Override
     public void putSlot(long timeMs, long firstPos, long lastPos) {
         super.putSlot(timeMs, firstPos, lastPos);

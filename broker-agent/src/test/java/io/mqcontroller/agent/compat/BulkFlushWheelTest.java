@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.apache.rocketmq.store.timer.TimerWheel;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -36,5 +37,16 @@ class BulkFlushWheelTest {
                 assertEquals(wheels.get(1).getAllNum(100), wheels.get(0).getAllNum(100));
             }
         }
+    }
+
+    @Test
+    void knowsTheSlotsThatNameATime(@TempDir Path store) throws IOException {
+        BulkFlushWheel wheel = new BulkFlushWheel(store.resolve("wheel").toString(), SLOTS, 10);
+        wheel.putSlot(70, 1, 2);
+        wheel.putSlot(10L * (4 * SLOTS - 1), 3, 4);
+
+        assertEquals(
+                List.of(7, 2 * SLOTS - 1),
+                IntStream.range(0, 2 * SLOTS).filter(wheel::hasTime).boxed().toList());
     }
 }

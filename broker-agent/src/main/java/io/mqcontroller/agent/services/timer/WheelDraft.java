@@ -1,6 +1,9 @@
 package io.mqcontroller.agent.services.timer;
 
+import io.mqcontroller.agent.compat.BulkFlushWheel;
+import io.mqcontroller.agent.compat.Feature;
 import io.mqcontroller.agent.services.timer.TimerFiles.Entry;
+import java.util.function.IntPredicate;
 import org.apache.rocketmq.store.timer.Slot;
 import org.apache.rocketmq.store.timer.TimerWheel;
 import org.jspecify.annotations.NullMarked;
@@ -40,13 +43,15 @@ final class WheelDraft {
     }
 
     void replaceWheel() {
+        IntPredicate hasTime = Feature.BULK_WHEEL_FLUSH.isAvailable() && wheel instanceof BulkFlushWheel bulk
+                ? bulk::hasTime
+                : index -> wheel.getRawSlot((long) index * wheel.precisionMs).timeMs > 0;
         for (int index = 0; index < slots.length; index++) {
             Slot slot = slots[index];
-            long timeMs = (long) index * wheel.precisionMs;
             if (slot != null) {
                 files.put(slot);
-            } else if (wheel.getRawSlot(timeMs).timeMs > 0) {
-                files.clearSlot(timeMs);
+            } else if (hasTime.test(index)) {
+                files.clearSlot((long) index * wheel.precisionMs);
             }
         }
     }

@@ -80,8 +80,10 @@ public sealed interface AgentAction {
      *
      * @param haAddress address from which to copy the log; empty: to be found out in another way, or
      *     {@link FollowHaAddress} tells
+     * @param compareAfterMs how long the comparison of tables and queues may wait
      */
-    record BecomeSlave(long attempt, int masterEpoch, long master, String address, String haAddress)
+    record BecomeSlave(
+            long attempt, int masterEpoch, long master, String address, String haAddress, long compareAfterMs)
             implements AgentAction {}
 
     /** Copy the master's log from this address, as a slave. */

@@ -15,10 +15,14 @@ final class RoleSwitch implements AgentTask {
     /** Without progress. Far above a healthy switch, which may wait seconds for writes to end. */
     private static final long HUNG_AFTER_MS = 30_000;
 
+    /** About as long as the kept members need to connect, and to confirm the sends that have waited. */
+    static final long FIRST_WRITES_MS = 150;
+
     private final SharedState shared;
     private final SwitchFailures history = new SwitchFailures();
     private Attempt attempt;
     private boolean hung;
+    private boolean hadRole;
     private long progress;
     private long progressedMs;
     private long attempts;
@@ -161,9 +165,15 @@ final class RoleSwitch implements AgentTask {
         } else {
             String address =
                     shared.replica(view.master()).map(ReplicaView::address).orElse("");
-            shared.actions.add(
-                    new AgentAction.BecomeSlave(attempt.number, view.masterEpoch(), view.master(), address, haAddress));
+            shared.actions.add(new AgentAction.BecomeSlave(
+                    attempt.number, view.masterEpoch(), view.master(), address, haAddress, compareAfterMs(view)));
         }
+    }
+
+    /** A slave joins the set only after its comparison, so that waits only if the election has kept enough members. */
+    private long compareAfterMs(GroupView view) {
+        int enough = Math.max(2, shared.report.minInSyncReplicas());
+        return hadRole && view.syncStateSet().members().size() >= enough ? FIRST_WRITES_MS : 0;
     }
 
     private String haAddressOf(GroupView view) {
@@ -205,6 +215,7 @@ final class RoleSwitch implements AgentTask {
     }
 
     private void settle() {
+        hadRole = true;
         shared.roleEpoch = attempt.masterEpoch;
         followed = attempt.haAddress;
         shared.complain("");

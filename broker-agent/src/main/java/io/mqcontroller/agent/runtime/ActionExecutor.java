@@ -171,8 +171,13 @@ final class ActionExecutor {
     }
 
     private void becomeSlave(AgentAction.BecomeSlave action) {
-        SlaveRole role =
-                new SlaveRole(brokerId, action.masterEpoch(), action.master(), action.address(), action.haAddress());
+        SlaveRole role = new SlaveRole(
+                brokerId,
+                action.masterEpoch(),
+                action.master(),
+                action.address(),
+                action.haAddress(),
+                action.compareAfterMs());
         carryOut(action.attempt(), () -> {
             parts.probe().onDemotion();
             parts.replica().becomeSlave(role);

@@ -36,9 +36,24 @@ class RoleSwitchTest {
     void becomesSlaveOfTheRecordedMasterAndCopiesFromItsHaAddress() {
         agent.registered(view(2, 5, 8, 2));
         AgentAction.BecomeSlave become = agent.last(AgentAction.BecomeSlave.class);
-        assertEquals(new AgentAction.BecomeSlave(1, 5, 2, "b2:10911", "b2:10912"), become);
+        assertEquals(new AgentAction.BecomeSlave(1, 5, 2, "b2:10911", "b2:10912", 0), become);
         agent.done().is(AgentState.SLAVE);
         assertEquals(5, agent.core.status().roleEpoch());
+    }
+
+    @Test
+    void theComparisonWaitsOnlyIfTheFirstWritesDoNotNeedIt() {
+        agent.minimum = 2;
+        assertEquals(0, comparisonDelayMs(agent.registered(view(2, 5, 8, 2, 3))), "a start is no election");
+        assertEquals(RoleSwitch.FIRST_WRITES_MS, comparisonDelayMs(agent.done().push(view(3, 6, 9, 1, 3))));
+        assertEquals(0, comparisonDelayMs(agent.done().push(view(2, 7, 10, 2))), "the master is alone");
+
+        agent.minimum = 3;
+        assertEquals(0, comparisonDelayMs(agent.done().tick().push(view(3, 8, 11, 2, 3))), "the master needs a third");
+    }
+
+    private static long comparisonDelayMs(AgentHarness switching) {
+        return switching.last(AgentAction.BecomeSlave.class).compareAfterMs();
     }
 
     @Test

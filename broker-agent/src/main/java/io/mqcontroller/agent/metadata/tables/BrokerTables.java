@@ -180,7 +180,7 @@ public final class BrokerTables implements ReplicatedState {
         MetadataSync next = new MetadataSync(broker, master, role.brokerId(), tables, offsets, compareQueues);
         copy = next;
         offsets.resets().hold();
-        whenAccepted.accept(role.masterAddress(), next::start);
+        whenAccepted.accept(role.masterAddress(), () -> next.startAfter(role.compareAfterMs()));
     }
 
     @Override

@@ -49,7 +49,7 @@ final class MetadataSync implements OffsetFollower.OtherTables {
     /** Shared, because all tables fail together when the master changes. */
     private final FailureLog failureLog;
 
-    private final List<Runnable> starts = new ArrayList<>();
+    private final List<LongConsumer> starts = new ArrayList<>();
     private final List<SyncFailures> failures = new ArrayList<>();
     private final Map<String, TableFollower> tables = new LinkedHashMap<>();
     private final TableFollower topics;
@@ -108,12 +108,12 @@ final class MetadataSync implements OffsetFollower.OtherTables {
         Job job = jobs.add(kind, failureLog, table).onFailure(own::onFailure);
         F follower = maker.apply(job::wake, own::onSuccess);
         failures.add(own);
-        starts.add(() -> job.startAsync(0, new FollowerRound(follower, kind)));
+        starts.add(afterMs -> job.startAsync(afterMs, new FollowerRound(follower, kind)));
         return follower;
     }
 
-    void start() {
-        starts.forEach(Runnable::run);
+    void startAfter(long delayMs) {
+        starts.forEach(start -> start.accept(delayMs));
         if (progress.hasTimers()) {
             // A slave can take over without these statistics.
             timerMetrics.startAsync(TIMER_METRICS_AFTER_MS, this::copyTimerMetrics);

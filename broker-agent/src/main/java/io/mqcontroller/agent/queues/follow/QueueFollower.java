@@ -110,8 +110,8 @@ final class QueueFollower {
         job.end();
     }
 
-    void start() {
-        job.onFailure(this::onFailure).start(this::round);
+    void startAfter(long delayMs) {
+        job.onFailure(this::onFailure).startAfter(delayMs, this::round);
     }
 
     /** A master that does not respond changes nothing about what is known of the queues. */

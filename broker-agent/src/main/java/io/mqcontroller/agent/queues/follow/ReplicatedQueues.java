@@ -209,19 +209,19 @@ public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatc
         maintenance.beforeFollow();
         if (supported) {
             GroupIdentity group = GroupIdentity.of(store.getBrokerConfig());
-            follow(new MasterQueues(host, role.masterAddress(), group, role.brokerId()));
+            follow(new MasterQueues(host, role.masterAddress(), group, role.brokerId()), role.compareAfterMs());
         }
     }
 
-    private synchronized void follow(MasterQueues master) {
+    private synchronized void follow(MasterQueues master, long afterMs) {
         follower = new QueueFollower(store, queues, master, maintenance);
-        follower.start();
+        follower.startAfter(afterMs);
     }
 
     private synchronized void compareAllAgain() {
         if (follower != null) {
             follower.end();
-            follow(follower.master());
+            follow(follower.master(), 0);
         }
     }
 

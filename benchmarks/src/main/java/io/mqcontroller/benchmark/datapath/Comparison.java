@@ -79,12 +79,30 @@ final class Comparison {
         return values.isEmpty() ? "–" : format(median(values));
     }
 
+    /** Names each row's rate and CPU time in which the median ratio of two sides is further from 1 than this, in either direction. */
+    List<String> differences(Side one, Side other, double percent) {
+        List<String> found = new ArrayList<>();
+        for (String row : samples.stream().map(Sample::row).distinct().toList()) {
+            for (Metric metric : List.of(Metric.THROUGHPUT, Metric.CPU, Metric.CORE_SHARE)) {
+                List<Double> ratios = ratiosByRound(byRound(row, one, metric), byRound(row, other, metric));
+                if (!ratios.isEmpty() && Math.max(median(ratios), 1 / median(ratios)) > 1 + percent / 100) {
+                    found.add(String.format(Locale.ROOT, "%s, %s: %.2f×", row, metric, median(ratios)));
+                }
+            }
+        }
+        return found;
+    }
+
     /** Divides within each round, because the machine's speed changes less within a round than between rounds. */
-    private static String ratios(Map<Integer, Double> values, Map<Integer, Double> baseline) {
-        List<Double> ratios = values.keySet().stream()
+    private static List<Double> ratiosByRound(Map<Integer, Double> values, Map<Integer, Double> baseline) {
+        return values.keySet().stream()
                 .filter(round -> baseline.getOrDefault(round, 0.0) > 0)
                 .map(round -> values.get(round) / baseline.get(round))
                 .toList();
+    }
+
+    private static String ratios(Map<Integer, Double> values, Map<Integer, Double> baseline) {
+        List<Double> ratios = ratiosByRound(values, baseline);
         return switch (ratios.size()) {
             case 0 -> "–";
             case 1 -> String.format(Locale.ROOT, "%.2f×", ratios.get(0));

@@ -54,6 +54,9 @@ public final class DataPath implements Callable<Integer> {
                 complete &= run(stage, servers, report);
             }
         }
+        if (complete && options.equalWithinPercent > 0) {
+            complete = report.areBuildsEqual(options.equalWithinPercent);
+        }
         return complete ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
     }
 

@@ -1,5 +1,6 @@
 package io.mqcontroller.benchmark.datapath;
 
+import io.mqcontroller.benchmark.usage.UsageMeter;
 import io.mqcontroller.it.application.ReferenceCluster;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
@@ -19,11 +20,13 @@ import java.util.stream.Collectors;
 final class Group implements AutoCloseable {
     static final int PATIENCE_SECONDS = 120;
 
-    /** The collector is that of RocketMQ's launcher. A compiler thread that exited would take its CPU time with it. */
-    private static final String JVM_OPTIONS =
-            "-Xms1g -Xmx1g -XX:+UseG1GC -XX:G1HeapRegionSize=16m -XX:G1ReservePercent=25"
-                    + " -XX:InitiatingHeapOccupancyPercent=30 -XX:+AlwaysPreTouch -XX:+PerfDisableSharedMem"
-                    + " -XX:-UseDynamicNumberOfCompilerThreads -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
+    /** Both sides have the default heap of {@code bin/mqbroker}, which adds the agent's other options. */
+    private static final String HEAP = "-Xms1g -Xmx1g";
+
+    /** The options of RocketMQ's {@code runbroker.sh}, without its heap and its log of collections. */
+    private static final String ROCKETMQ_JVM = HEAP
+            + " -XX:+UseG1GC -XX:G1HeapRegionSize=16m -XX:G1ReservePercent=25 -XX:InitiatingHeapOccupancyPercent=30"
+            + " -XX:SoftRefLRUPolicyMSPerMB=0 -XX:-OmitStackTraceInFastThrow -XX:+AlwaysPreTouch -XX:-UseLargePages";
 
     private final Row.Stage stage;
     private final Side side;
@@ -107,7 +110,7 @@ final class Group implements AutoCloseable {
         if (side == Side.BESIDE) {
             broker.use(new Product(options.beside));
         }
-        broker.useJvmOptions(JVM_OPTIONS);
+        broker.useJvmOptions(side == Side.UNMODIFIED ? ROCKETMQ_JVM : HEAP);
         secured.ifPresent(own -> own.secure(broker));
         if (stage == Row.Stage.TLS) {
             broker.configure("authenticationEnabled", "false");
@@ -192,7 +195,6 @@ final class Group implements AutoCloseable {
 
     /** Finishes the write-back and most of the compilations that would otherwise run during the next side's sample. */
     void settle() throws IOException, InterruptedException {
-        CpuTime before = cpu();
         if (new ProcessBuilder("sync", "-f", cluster.folder().toString())
                         .inheritIO()
                         .start()
@@ -200,20 +202,19 @@ final class Group implements AutoCloseable {
                 != 0) {
             throw new IOException("cannot sync the file system of " + cluster.folder());
         }
-        for (int i = 0; i < 100; i++) {
-            Thread.sleep(50);
-            CpuTime now = cpu();
-            if (now.since(before).jitMicros() <= 10_000) {
-                return;
+        for (int i = 0; i < 25; i++) {
+            try (UsageMeter meter = UsageMeter.start(processes())) {
+                Thread.sleep(200);
+                if (meter.stop().jitMicros() <= 40_000) {
+                    return;
+                }
             }
-            before = now;
         }
     }
 
-    /** The CPU time of all brokers and their companions. */
-    CpuTime cpu() throws IOException {
-        return CpuTime.of(
-                replicas.stream().flatMap(broker -> broker.processes().stream()).toList());
+    /** All brokers and their companions. */
+    List<ProcessHandle> processes() {
+        return replicas.stream().flatMap(broker -> broker.processes().stream()).toList();
     }
 
     void await(String what, Callable<Boolean> condition) {

@@ -21,7 +21,7 @@ final class Options {
     @Option(names = "--rounds", description = "Samples of each row and side: ${DEFAULT-VALUE}.")
     int rounds = 5;
 
-    @Option(names = "--seconds", description = "Length of a sample: ${DEFAULT-VALUE}.")
+    @Option(names = "--seconds", description = "Length of a sample, doubled for paced rows: ${DEFAULT-VALUE}.")
     double seconds = 2;
 
     @Option(
@@ -38,6 +38,12 @@ final class Options {
             paramLabel = "FOLDER",
             description = "Another agent to measure in the same run: an unpacked archive, or a built checkout.")
     Path beside;
+
+    @Option(
+            names = "--equal-within",
+            paramLabel = "PERCENT",
+            description = "Fails if the throughput or the CPU time of the sides beside and agent differs by more.")
+    double equalWithinPercent;
 
     @Option(
             names = "--sides",
@@ -98,8 +104,10 @@ final class Options {
         if (sides.contains(Side.BESIDE) && beside == null) {
             return Optional.of("the side beside needs --beside FOLDER");
         }
+        if (equalWithinPercent > 0 && !sides().containsAll(List.of(Side.BESIDE, Side.AGENT))) {
+            return Optional.of("--equal-within needs the sides beside and agent");
+        }
         if (rounds < 1 || seconds <= 0 || queues < 1) {
-
             return Optional.of("rounds, sample lengths and sizes must be greater than 0");
         }
         return Optional.empty();

@@ -36,6 +36,13 @@ final class Report {
         progress(row + " " + side + ": " + count + " " + Metric.EVICTIONS);
     }
 
+    /** Prints whether the two builds of the agent measure as equal, and returns that. */
+    boolean areBuildsEqual(double withinPercent) {
+        List<String> differences = rows.differences(Side.BESIDE, Side.AGENT, withinPercent);
+        progress("beside and agent " + (differences.isEmpty() ? "are equal" : "differ: " + differences));
+        return differences.isEmpty();
+    }
+
     String markdown() {
         return warmUp.markdown() + "\n" + rows.markdown();
     }

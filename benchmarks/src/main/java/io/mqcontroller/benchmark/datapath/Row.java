@@ -1,7 +1,6 @@
 package io.mqcontroller.benchmark.datapath;
 
 import java.util.Locale;
-import java.util.stream.Stream;
 
 /**
  * Lists the rows of the table, in the order in which they run. The third replica joins while the commit log is still short, and
@@ -26,7 +25,7 @@ enum Row {
     TLS(Stage.TLS, Workload.BASE),
     ACL(Stage.SECURED, Workload.BASE),
     SECURED(Stage.SECURED, Workload.BASE.withConsumer()),
-    SECURED_300(Stage.SECURED, Workload.BASE.withConsumer().atRate(300)),
+    SECURED_100(Stage.SECURED, Workload.BASE.withConsumer().atRate(100)),
     IDLE(Stage.SECURED, Workload.NONE);
 
     /** Names the rows that share their brokers. */
@@ -44,13 +43,6 @@ enum Row {
 
         boolean isRecommended() {
             return this == RECOMMENDED || hasTls();
-        }
-
-        Row firstRow() {
-            return Stream.of(Row.values())
-                    .filter(row -> row.stage == this)
-                    .findFirst()
-                    .orElseThrow();
         }
     }
 

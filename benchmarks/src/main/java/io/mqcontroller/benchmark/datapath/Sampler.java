@@ -1,5 +1,7 @@
 package io.mqcontroller.benchmark.datapath;
 
+import io.mqcontroller.benchmark.usage.Usage;
+import io.mqcontroller.benchmark.usage.UsageMeter;
 import io.mqcontroller.it.controller.GroupView;
 import java.io.IOException;
 import java.util.EnumMap;
@@ -7,9 +9,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Puts load on one group, and measures it. */
-record Sampler(Group group) {
+/**
+ * Puts load on one group, and measures it.
+ *
+ * @param resting the processes of the other sides, which share the machine meanwhile
+ * @param countsSystemCalls slows every system call, so the times of such a sample do not count
+ */
+record Sampler(Group group, List<ProcessHandle> resting, boolean countsSystemCalls) {
     private static final int ATTEMPTS = 3;
+
+    Sampler(Group group) {
+        this(group, List.of(), false);
+    }
 
     Producer producer(Workload workload) {
         return new Producer(group.sends(), group.master().address(), workload);
@@ -56,8 +67,7 @@ record Sampler(Group group) {
     /** Returns nothing unless the SyncStateSet was full throughout, because a master is faster without its slaves. */
     Optional<Map<Metric, Double>> sample(Workload workload, double seconds) throws IOException, InterruptedException {
         GroupView before = group.awaitInSync();
-        Map<Metric, Double> figures =
-                workload.isSaturating() ? measure(workload, seconds) : measureShare(workload, seconds);
+        Map<Metric, Double> figures = measure(workload, seconds);
         GroupView after = group.view();
         if (after.setEpoch() != before.setEpoch() || after.masterEpoch() != before.masterEpoch()) {
             Report.progress(group.side() + ": sample discarded, because the group changed to " + after);
@@ -66,64 +76,81 @@ record Sampler(Group group) {
         return Optional.of(figures);
     }
 
-    /** Does not ask the brokers for their progress, which would take a large part of so little CPU time. */
-    private Map<Metric, Double> measureShare(Workload workload, double seconds)
-            throws IOException, InterruptedException {
+    private Map<Metric, Double> measure(Workload workload, double seconds) throws IOException, InterruptedException {
         try (Producer producer = producer(workload);
                 PullConsumer consumer =
                         new PullConsumer(group.pulls(), group.master().address(), workload)) {
             if (workload.consumed()) {
                 consumer.start();
             }
-            CpuTime before = group.cpu();
-            long beganNanos = System.nanoTime();
-            producer.runFor(seconds);
-            CpuTime used = group.cpu().since(before);
-            double percentPerMicro = 100e3 / (double) (System.nanoTime() - beganNanos);
-            Map<Metric, Double> figures = new EnumMap<>(Metric.class);
-            figures.put(Metric.CORE_SHARE, percentPerMicro * (double) used.totalMicros());
-            figures.put(Metric.JIT_SHARE, 100.0 * used.jitMicros() / used.totalMicros());
-            if (workload.consumed()) {
-                group.await("the consumer has every message", () -> consumer.received() >= producer.acknowledged());
-                figures.putAll(producer.figures());
-                figures.putAll(consumer.figures());
+            try (UsageMeter others = UsageMeter.start(resting);
+                    UsageMeter brokers = countsSystemCalls
+                            ? UsageMeter.startWithSystemCalls(group.processes())
+                            : UsageMeter.start(group.processes())) {
+                Map<Metric, Double> figures = workload.isSaturating()
+                        ? saturate(producer, consumer, workload, brokers, seconds)
+                        : pace(producer, consumer, workload, brokers, seconds);
+                if (!resting.isEmpty()) {
+                    figures.put(Metric.RESTING, others.stop().percentOfCore());
+                }
+                if (workload.consumed()) {
+                    figures.putAll(consumer.figures());
+                }
+                return figures;
             }
-            return figures;
         }
     }
 
-    private Map<Metric, Double> measure(Workload workload, double seconds) throws IOException, InterruptedException {
-        List<ProcessHandle> master = group.master().processes();
-        List<ProcessHandle> client = List.of(ProcessHandle.current());
-        try (Producer producer = producer(workload);
-                PullConsumer consumer =
-                        new PullConsumer(group.pulls(), group.master().address(), workload)) {
-            if (workload.consumed()) {
-                consumer.start();
-            }
-            CpuTime groupBefore = group.cpu();
-            CpuTime masterBefore = CpuTime.of(master);
-            CpuTime clientBefore = CpuTime.of(client);
+    /** Does not ask the brokers for their progress, which would take a large part of so little CPU time. */
+    private Map<Metric, Double> pace(
+            Producer producer, PullConsumer consumer, Workload workload, UsageMeter brokers, double seconds)
+            throws IOException, InterruptedException {
+        producer.runFor(seconds);
+        Usage used = brokers.stop();
+        Map<Metric, Double> figures = new EnumMap<>(Metric.class);
+        figures.put(Metric.CORE_SHARE, used.percentOfCore());
+        figures.put(Metric.WAKE_UP_RATE, used.wakeUpsPerSecond());
+        used.systemCalls().ifPresent(_ -> figures.put(Metric.SYSTEM_CALL_RATE, used.systemCallsPerSecond()));
+        figures.put(Metric.JIT_SHARE, jitShare(used));
+        if (workload.consumed()) {
+            awaitConsumed(producer, consumer);
+            figures.putAll(producer.figures());
+        }
+        return figures;
+    }
+
+    private Map<Metric, Double> saturate(
+            Producer producer, PullConsumer consumer, Workload workload, UsageMeter brokers, double seconds)
+            throws IOException, InterruptedException {
+        try (UsageMeter master = UsageMeter.start(group.master().processes());
+                UsageMeter client = UsageMeter.start(List.of(ProcessHandle.current()))) {
             producer.runFor(seconds);
             double messages = (double) producer.acknowledged();
             Map<Metric, Double> figures = producer.figures();
-            figures.put(
-                    Metric.CLIENT_CPU, CpuTime.of(client).since(clientBefore).totalMicros() / messages);
+            figures.put(Metric.CLIENT_CPU, client.stop().cpuMicros() / messages);
             if (workload.consumed()) {
-                group.await("the consumer has every message", () -> consumer.received() >= producer.acknowledged());
-                figures.putAll(consumer.figures());
+                awaitConsumed(producer, consumer);
             }
             // Work that a broker has put off belongs to these messages too.
             long drainNanos = System.nanoTime();
             group.awaitReplicated();
             figures.put(Metric.DRAIN, (System.nanoTime() - drainNanos) / 1e6);
-            CpuTime used = group.cpu().since(groupBefore);
-            figures.put(Metric.CPU, used.totalMicros() / messages);
-            figures.put(
-                    Metric.MASTER_CPU, CpuTime.of(master).since(masterBefore).totalMicros() / messages);
-            figures.put(Metric.JIT_SHARE, 100.0 * used.jitMicros() / used.totalMicros());
-            figures.put(Metric.CPU_WITHOUT_JIT, (used.totalMicros() - used.jitMicros()) / messages);
+            Usage used = brokers.stop();
+            figures.put(Metric.CPU, used.cpuMicros() / messages);
+            figures.put(Metric.WAKE_UPS, used.wakeUps() / messages);
+            used.systemCalls().ifPresent(calls -> figures.put(Metric.SYSTEM_CALLS, calls / messages));
+            figures.put(Metric.MASTER_CPU, master.stop().cpuMicros() / messages);
+            figures.put(Metric.JIT_SHARE, jitShare(used));
+            figures.put(Metric.CPU_WITHOUT_JIT, (used.cpuMicros() - used.jitMicros()) / messages);
             return figures;
         }
+    }
+
+    private void awaitConsumed(Producer producer, PullConsumer consumer) {
+        group.await("the consumer has every message", () -> consumer.received() >= producer.acknowledged());
+    }
+
+    private static double jitShare(Usage used) {
+        return 100.0 * used.jitMicros() / Math.max(1, used.cpuMicros());
     }
 }

@@ -11,24 +11,28 @@ import java.util.Map;
 final class SteadyRows {
     private static final int WARM_UP_INTERVAL_SECONDS = 10;
     private static final int WARM_JIT_PERCENT = 10;
-    private static final int MAX_DISCARDED_SAMPLES = 10;
+
+    /** A row may add this part of the warm-up. */
+    private static final double ROW_WARM_UP = 0.2;
+
+    /** A paced sample has few messages, and uses few of the ticks in which Linux counts CPU time. */
+    private static final int PACED_SAMPLE_FACTOR = 2;
+
     private static final long PROBE_MS = 300;
 
     private final List<Group> groups;
-
     private final Options options;
     private final Report report;
     private boolean allAck = true;
 
     SteadyRows(List<Group> groups, Options options, Report report) {
         this.groups = groups;
-
         this.options = options;
         this.report = report;
     }
 
     void run(List<Row> rows) throws IOException, InterruptedException {
-        Row first = rows.get(0).stage.firstRow();
+        Row first = rows.get(0);
         groups.forEach(group -> group.resize(first.replicas()));
         for (Group group : groups) {
             new Sampler(group).prepare(Workload.BASE);
@@ -62,11 +66,12 @@ final class SteadyRows {
 
     /** Does not alternate, because the compilers would catch up in the pauses. */
     private void warmUp(Group group, Row row) throws IOException, InterruptedException {
+        Workload load = row.workload.consumed() ? Workload.BASE.withConsumer() : Workload.BASE;
         for (int from = 0; from < options.warmUpSeconds; from += WARM_UP_INTERVAL_SECONDS) {
             int to = Math.min(options.warmUpSeconds, from + WARM_UP_INTERVAL_SECONDS);
             String interval = row + " warm-up, " + from + " to " + to + " s";
             new Sampler(group)
-                    .sample(row.workload, to - from)
+                    .sample(load, to - from)
                     .ifPresent(figures -> report.addWarmUp(interval, group.side(), figures));
         }
         group.settle();
@@ -86,16 +91,30 @@ final class SteadyRows {
             awaitCompiled(group, workload);
         }
         allAck = row.allAck();
+        double seconds = options.seconds * (workload.isSaturating() ? 1 : PACED_SAMPLE_FACTOR);
         for (int round = 1; round <= options.rounds; round++) {
             for (Group group : Side.inTurn(groups, round)) {
-                report.add(row, round, group.side(), new Sampler(group).settledSample(workload, options.seconds));
+                Sampler sampler = new Sampler(group, processesBeside(group), false);
+                report.add(row, round, group.side(), sampler.settledSample(workload, seconds));
             }
         }
+        for (Group group : groups) {
+            Map<Metric, Double> counts = new Sampler(group, List.of(), true).settledSample(workload, options.seconds);
+            counts.keySet().removeIf(metric -> !metric.isOfSystemCalls());
+            report.add(row, options.rounds + 1, group.side(), counts);
+        }
+    }
+
+    private List<ProcessHandle> processesBeside(Group measured) {
+        return groups.stream()
+                .filter(group -> group != measured)
+                .flatMap(group -> group.processes().stream())
+                .toList();
     }
 
     /** Each row takes branches that the JIT has not seen, and the first consumer runs entirely cold code. */
     private void awaitCompiled(Group group, Workload workload) throws IOException, InterruptedException {
-        for (int i = 0; i < MAX_DISCARDED_SAMPLES; i++) {
+        for (double spent = 0; spent < options.warmUpSeconds * ROW_WARM_UP; spent += options.seconds) {
             if (new Sampler(group).settledSample(workload, options.seconds).get(Metric.JIT_SHARE) < WARM_JIT_PERCENT) {
                 return;
             }

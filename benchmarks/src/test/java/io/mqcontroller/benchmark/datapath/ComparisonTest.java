@@ -34,6 +34,17 @@ class ComparisonTest {
     }
 
     @Test
+    void twoSidesDifferIfAMedianRatioIsOutsideTheToleranceInEitherDirection() {
+        add(Side.UNMODIFIED, Metric.THROUGHPUT, 100, 100, 100);
+        add(Side.AGENT, Metric.THROUGHPUT, 50, 110, 200);
+        assertEquals(List.of(), comparison.differences(Side.AGENT, Side.UNMODIFIED, 15));
+
+        add(Side.UNMODIFIED, Metric.CPU, 100);
+        add(Side.AGENT, Metric.CPU, 86);
+        assertEquals(List.of("base, CPU µs/message: 0.86×"), comparison.differences(Side.AGENT, Side.UNMODIFIED, 15));
+    }
+
+    @Test
     void failedSendsAreSummed() {
         add(Side.AGENT, Metric.FAILED, 1, 1, 40);
 

@@ -10,6 +10,7 @@ import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.util.NoSuchElementException;
+import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.remoting.netty.NettyEncoder;
 import org.apache.rocketmq.remoting.netty.NettyRemotingServer;
 import org.apache.rocketmq.remoting.netty.RemotingCodeDistributionHandler;
@@ -19,17 +20,20 @@ import org.apache.rocketmq.remoting.protocol.RemotingCommand;
  * Checks the write permit a last time at the moment in which an answer goes into the socket. An answer changes threads after it was
  * decided on, and a process that is frozen in between would send it when it wakes, long after there is another master.
  *
- * <p>The ticket travels as a field of the answer to the {@link AnswerWriter}, on the socket's own thread. Two things wait behind the
- * gate: under TLS all bytes, because the last check precedes the encryption, and answers that a client does not read.
+ * <p>The ticket travels as a field of the answer to the {@link AnswerWriter}, on the thread that encrypts, or else on the socket's. Two things
+ * wait behind the gate: under TLS all bytes, because the last check precedes the encryption, and answers that a client does not read.
  */
 public final class AnswerGate {
     private static final String TICKET_FIELD = "_mqcAnswerTicket";
     private static final AttributeKey<Boolean> INSTALLED = AttributeKey.valueOf("mqagent-answer-gate");
 
     private final WritesInProgress writes;
+    private final BooleanSupplier allAck;
 
-    public AnswerGate(WritesInProgress writes) {
+    /** @param allAck whether all-ack is effective now */
+    public AnswerGate(WritesInProgress writes, BooleanSupplier allAck) {
         this.writes = writes;
+        this.allAck = allAck;
     }
 
     /**
@@ -77,54 +81,42 @@ public final class AnswerGate {
             return false;
         }
         try {
-            if (pipeline.get(NettyRemotingServer.TLS_HANDLER_NAME) != null) {
-                pipeline.addAfter(encoder.executor(), encoder.name(), "mqagent-ticket", new TlsCheck());
-                // Encrypted responses have had their last check, so they may share a system call.
-                pipeline.addFirst(
-                        "mqagent-flush-joiner",
-                        new FlushConsolidationHandler(
-                                FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true));
-            } else {
-                pipeline.addFirst("mqagent-answer-writer", new AnswerWriter(writes));
-                // A response must pass that handler before it takes the bypass.
-                CallsInFlight.of(pipeline.channel());
-                pipeline.addBefore(
-                        ImmediateEventExecutor.INSTANCE,
-                        CallsInFlight.NAME,
-                        "mqagent-codec-bypass",
-                        new CodecBypass(encoder));
-                pipeline.addFirst("mqagent-packet-joiner", new PacketJoiner());
-            }
+            boolean encrypted = pipeline.get(NettyRemotingServer.TLS_HANDLER_NAME) != null;
+            pipeline.addBefore(
+                    encrypted ? encoder.executor() : null,
+                    encoder.name(),
+                    "mqagent-answer-writer",
+                    new AnswerWriter(writes, allAck));
+            // A response must pass that handler before it takes the bypass.
+            CallsInFlight.of(pipeline.channel());
+            pipeline.addBefore(
+                    ImmediateEventExecutor.INSTANCE,
+                    CallsInFlight.NAME,
+                    "mqagent-codec-bypass",
+                    new CodecBypass(encoder));
+            // Encrypted responses have had their last check, so they may share a system call.
+            pipeline.addFirst(
+                    "mqagent-joiner",
+                    encrypted
+                            ? new FlushConsolidationHandler(
+                                    FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true)
+                            : new PacketJoiner());
             return true;
         } catch (NoSuchElementException closed) {
             return false;
         }
     }
 
-    /** Checks the permit on the thread that encodes and encrypts. */
-    private final class TlsCheck extends ChannelOutboundHandlerAdapter {
-        @Override
-        public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
-            if (message instanceof RemotingCommand answer
-                    && hasTicket(answer)
-                    && !writes.mayAcknowledge(takeTicket(answer))) {
-                ctx.write(WriteAnswers.overtaken(answer), promise);
-            } else {
-                ctx.write(message, promise);
-            }
-        }
-    }
-
-    /** Passes answers with a ticket from the calling thread to the socket's, without waking RocketMQ's codec thread in between. */
+    /** Passes answers with a ticket from the calling thread to the {@link AnswerWriter}'s, which is woken once for a burst of them. */
     private static final class CodecBypass extends ChannelOutboundHandlerAdapter {
         private final ChannelHandlerContext encoder;
-        private final Runnable wakeSocketThread;
+        private final Runnable flush;
         /** Counts responses for RocketMQ's traffic log, on any thread; null if the channel has none. */
         private final RemotingCodeDistributionHandler counter;
 
         CodecBypass(ChannelHandlerContext encoder) {
             this.encoder = encoder;
-            wakeSocketThread = encoder::flush;
+            flush = encoder::flush;
             counter = encoder.pipeline().get(RemotingCodeDistributionHandler.class);
         }
 
@@ -139,7 +131,7 @@ public final class AnswerGate {
             } else {
                 counter.write(encoder, message, promise);
             }
-            WakeUpBatch.runOrDefer(wakeSocketThread);
+            WakeUpBatch.runOrDefer(flush);
         }
 
         /** Each write has been flushed along its own route. */

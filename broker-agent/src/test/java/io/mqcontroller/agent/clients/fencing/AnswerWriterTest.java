@@ -1,16 +1,21 @@
 package io.mqcontroller.agent.clients.fencing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.runtime.WakeUpBatch;
 import io.mqcontroller.agent.runtime.WritePermit;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.rocketmq.remoting.netty.NettyEncoder;
 import org.apache.rocketmq.remoting.netty.NettyRemotingServer;
 import org.apache.rocketmq.remoting.netty.RemotingCodeDistributionHandler;
@@ -19,13 +24,16 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.SerializeType;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AnswerWriterTest {
     private static final int OK = ResponseCode.SUCCESS;
     private static final int UNKNOWN = ResponseCode.SYSTEM_ERROR;
 
     private final WritePermit permit = new WritePermit();
-    private final AnswerGate gate = new AnswerGate(new WritesInProgress(permit));
+    private final AtomicBoolean allAck = new AtomicBoolean();
+    private final AnswerGate gate = new AnswerGate(new WritesInProgress(permit), allAck::get);
     private final RemotingCodeDistributionHandler counter = new RemotingCodeDistributionHandler();
     private final EmbeddedChannel channel = new EmbeddedChannel(new NettyEncoder(), counter);
     private final List<ChannelFuture> written = new ArrayList<>();
@@ -41,6 +49,39 @@ class AnswerWriterTest {
         assertEquals(List.of(List.of(OK), List.of(OK), List.of(OK)), codesByWrite());
         assertEquals(3, written.stream().filter(ChannelFuture::isSuccess).count());
         assertEquals("{0:3}", counter.getOutBoundSnapshotString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 1", "false, 3"})
+    void onlyWithAllAckDoTheAnswersOfABurstShareAFlush(boolean withAllAck, int expectedFlushes) throws Exception {
+        allAck.set(withAllAck);
+        List<RemotingCommand> burst = List.of(answer(4), answer(4), answer(4));
+        Set<Integer> writesAtFlush = new HashSet<>();
+        channel.pipeline().addFirst(new ChannelOutboundHandlerAdapter() {
+            private int writes;
+
+            @Override
+            public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
+                if (++writes == 2) {
+                    permit.revoke();
+                }
+                ctx.write(message, promise);
+            }
+
+            @Override
+            public void flush(ChannelHandlerContext ctx) {
+                writesAtFlush.add(writes);
+                ctx.flush();
+            }
+        });
+
+        WakeUpBatch wakeUps = new WakeUpBatch();
+        wakeUps.collect(
+                () -> burst.forEach(answer -> written.add(channel.pipeline().writeAndFlush(answer))));
+        wakeUps.release();
+
+        assertEquals(expectedFlushes, writesAtFlush.size());
+        assertEquals(List.of(List.of(OK), List.of(OK), List.of(UNKNOWN)), codesByWrite());
     }
 
     @Test
@@ -60,13 +101,12 @@ class AnswerWriterTest {
     }
 
     @Test
-    void underTlsThePermitIsCheckedBeforeTheEncoder() throws Exception {
+    void underTlsThePermitIsCheckedToo() throws Exception {
         channel.pipeline().addFirst(NettyRemotingServer.TLS_HANDLER_NAME, new ChannelOutboundHandlerAdapter());
         RemotingCommand old = answer(4);
         permit.grantWithoutEnd(5);
         queue(old, answer(5));
         assertEquals(List.of(List.of(UNKNOWN), List.of(OK)), codesByWrite());
-        assertNull(channel.pipeline().get(AnswerWriter.class));
     }
 
     private static RemotingCommand response() {

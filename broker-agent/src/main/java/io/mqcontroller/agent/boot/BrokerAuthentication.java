@@ -3,6 +3,7 @@ package io.mqcontroller.agent.boot;
 import io.mqcontroller.agent.clients.admission.AdminRequestGuard;
 import io.mqcontroller.agent.clients.admission.AdminRequestGuard.Acl;
 import io.mqcontroller.agent.clients.forwarding.BornHosts;
+import io.mqcontroller.agent.compat.Feature;
 import io.mqcontroller.agent.config.BrokerSettings;
 import io.mqcontroller.agent.core.ReplicaView;
 import io.mqcontroller.agent.peers.GroupIdentity;
@@ -11,6 +12,7 @@ import io.mqcontroller.agent.peers.authentication.AgentRequestGuard;
 import io.mqcontroller.agent.peers.authentication.BrokerCredentials;
 import io.mqcontroller.agent.peers.authentication.CredentialsQuestion;
 import io.mqcontroller.agent.peers.authentication.KnownReplicas;
+import io.mqcontroller.agent.peers.authentication.PermittedRequests;
 import io.mqcontroller.agent.peers.authentication.ReplicaAuthenticator;
 import io.mqcontroller.agent.peers.authentication.ReplicaQuestions;
 import io.mqcontroller.agent.peers.authentication.SuperUsers;
@@ -55,8 +57,10 @@ final class BrokerAuthentication {
 
     /** @param stock RocketMQ's authentication and authorization */
     RequestPipeline pipeline(RequestPipeline stock) {
+        RequestPipeline ofClients =
+                Feature.SHORTCUTS.isProven() ? PermittedRequests.before(stock, settings.auth()) : stock;
         RequestPipeline guard = new AgentRequestGuard(
-                credentials, replicas, settings::checksClients, stock, new AuthenticationPipeline(settings.auth()));
+                credentials, replicas, settings::checksClients, ofClients, new AuthenticationPipeline(settings.auth()));
         // Runs before the other guard, which removes a field that the signature covers.
         RequestPipeline admin =
                 new AdminRequestGuard(acl(), credentials, new SuperUsers(settings.auth())::find, replicas, hostTrust);

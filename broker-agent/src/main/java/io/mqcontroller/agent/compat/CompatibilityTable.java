@@ -86,6 +86,7 @@ public final class CompatibilityTable {
     private static final String LITE_SUBSCRIPTION = "common/lite/LiteSubscription";
     private static final String STRING = "Ljava/lang/String;";
     private static final String SERVER = "remoting/netty/NettyRemotingServer";
+    private static final String COMMAND = "remoting/protocol/RemotingCommand";
     private static final String REQUESTS = "remoting/protocol/RequestCode";
     private static final String RESPONSES = "remoting/protocol/ResponseCode";
     private static final String SYSTEM_RESPONSES = "remoting/protocol/RemotingSysResponseCode";
@@ -291,6 +292,15 @@ public final class CompatibilityTable {
                 LITE_SUBSCRIPTION, "liteTopicSet lmqSet", "Ljava/util/Set;", Feature.LITE_TOPICS, Trait.LITE_TOPICS),
         CONFIGURATION("broker/BrokerController", "configuration", type("remoting/Configuration")),
         TLS_CONTEXT("remoting/netty/NettyRemotingAbstract", "sslContext", "Lio/netty/handler/ssl/SslContext;"),
+        SEND_RESULT(
+                "broker/processor/SendMessageProcessor",
+                "handlePutMessageResult",
+                "(" + type("store/PutMessageResult") + type(COMMAND) + type(COMMAND) + type("common/message/MessageExt")
+                        + type("remoting/protocol/header/SendMessageResponseHeader")
+                        + type("broker/mqtrace/SendMessageContext") + "Lio/netty/channel/ChannelHandlerContext;IJ"
+                        + type("remoting/protocol/statictopic/TopicQueueMappingContext")
+                        + type("common/attribute/TopicMessageType") + ")" + type(COMMAND),
+                Feature.SHORTCUTS),
         TLS_WATCHER(BROKER, "fileWatchService", type("srvutil/FileWatchService")),
         TLS_DETECTOR(SERVER, "tlsModeHandler", type(SERVER + "$TlsModeHandler"), Feature.TLS_ON_DEMAND),
         TLS_MODE(SERVER + "$TlsModeHandler", "tlsMode", type("remoting/common/TlsMode"), Feature.TLS_ON_DEMAND);
@@ -401,7 +411,7 @@ public final class CompatibilityTable {
                     overrides(ROCKETMQ + "broker/failover/EscapeBridge", "getMessageAsync"),
                     overrides(ROCKETMQ + "store/CommitLogDispatcher", "dispatch"),
                     overrides(ROCKETMQ + "store/hook/PutMessageHook", "hookName executeBeforePutMessage"),
-                    overrides(ROCKETMQ + "broker/processor/SendMessageProcessor", "doResponse"),
+                    overrides(ROCKETMQ + "broker/processor/SendMessageProcessor", "processRequest doResponse"),
                     overrides(ROCKETMQ + METRICS_THREAD, "run onWaitEnd"),
                     overrides(
                             ROCKETMQ + "broker/transaction/TransactionalMessageCheckService",
@@ -723,6 +733,7 @@ public final class CompatibilityTable {
                     Stream.of(STACK_FRAMES, CODES, LAYOUTS, KEYS_AND_NAMES)
                             .flatMap(List::stream)
                             .toList(),
+            Feature.SHORTCUTS, List.of(mentions("common/constant/LoggerName", "the logger", "RocketmqAuthAudit")),
             Feature.COMPACTION, List.of(mentions(COMPACTION_LOG + "$State", "the state", "NORMAL")),
             Feature.LITE_TOPICS,
                     List.of(constant("common/lite/LiteUtil", "LITE_TOPIC_PREFIX", LITE_QUEUE_PREFIX)
@@ -754,7 +765,11 @@ public final class CompatibilityTable {
                     overrides(ROCKETMQ + "broker/transaction/queue/TransactionalMessageServiceImpl", "check"),
                     overrides(
                             ROCKETMQ + "broker/processor/SendMessageProcessor",
-                            "processRequest rejectRequest sendMessage sendBatchMessage handlePutMessageResult"),
+                            "processRequest rejectRequest sendMessage sendBatchMessage handlePutMessageResult preSend"),
+                    overrides(ROCKETMQ + "broker/processor/AbstractSendMessageProcessor", "buildMsgContext msgCheck"),
+                    overrides(ROCKETMQ + BROKER, "initialRequestPipeline"),
+                    overrides(ROCKETMQ + "auth/authentication/chain/DefaultAuthenticationHandler", "doAuthenticate"),
+                    overrides(ROCKETMQ + "auth/authorization/provider/DefaultAuthorizationProvider", "newHandlerChain"),
                     overrides(ROCKETMQ + LOCKS, "tryLockBatch unlockBatch"))
             .flatMap(rows -> rows)
             .toList();

@@ -17,6 +17,11 @@ public enum Feature {
     FLUSH_ON_DEMAND("its cheaper syncs of the commit log", "", "replication/LogFlusher"),
     RESTING_SERVICES("the rest of its idle services", "", "services/resting/", "compat/PollingInternals"),
     WARM_UP("its warm-up for a promotion", "", "boot/warmup/"),
+    SHORTCUTS(
+            "its shorter path for ordinary requests",
+            "",
+            "compat/OrdinarySends",
+            "peers/authentication/PermittedRequests"),
     TLS_ON_DEMAND("its faster start without certificates", ""),
     IDLE_METRICS_THREAD("its idle thread for transaction metrics", "", "compat/TransactionThreads$MetricsSaver");
 
@@ -47,6 +52,11 @@ public enum Feature {
     /** Whether the release in this process meets its requirements. */
     public boolean isAvailable() {
         return !CompatibilityCheck.running().lacks(this);
+    }
+
+    /** The same for a feature that skips code of RocketMQ, to which a release newer than the tested ones may have added. */
+    public boolean isProven() {
+        return isAvailable() && RocketMqRelease.running().compareTo(RocketMqRelease.NEWEST_TESTED) <= 0;
     }
 
     String text() {

@@ -32,6 +32,9 @@ public record BrokerCredentials(List<User> users) {
     public static final String ACCESS_KEY = "AccessKey";
     private static final String SIGNATURE = "Signature";
 
+    /** Finding the algorithm costs as much as signing a small message. */
+    private static final ThreadLocal<Mac> SIGNERS = ThreadLocal.withInitial(() -> newMac("HmacSHA1"));
+
     public BrokerCredentials {
         users = List.copyOf(users);
     }
@@ -67,17 +70,18 @@ public record BrokerCredentials(List<User> users) {
             return false;
         }
         String name = request.getExtFields().get(ACCESS_KEY);
-        byte[] signature =
-                Objects.toString(request.getExtFields().get(SIGNATURE), "").getBytes(UTF_8);
-        return users.stream()
-                .anyMatch(
-                        user -> user.name().equals(name) && MessageDigest.isEqual(signature(user, request), signature));
+        return users.stream().anyMatch(user -> user.name().equals(name) && hasSigned(user, request));
+    }
+
+    static boolean hasSigned(User user, RemotingCommand request) {
+        String claimed = Objects.toString(request.getExtFields().get(SIGNATURE), "");
+        return MessageDigest.isEqual(signature(user, request), claimed.getBytes(UTF_8));
     }
 
     static byte[] signature(User user, RemotingCommand request) {
         Map<String, String> fields = new TreeMap<>(request.getExtFields());
         fields.remove(SIGNATURE);
-        Mac mac = mac("HmacSHA1", user);
+        Mac mac = keyed(SIGNERS.get(), user);
         // The binary header turns an empty value into null.
         fields.values().forEach(value -> mac.update(Objects.toString(value, "").getBytes(UTF_8)));
         return Base64.getEncoder().encode(mac.doFinal(request.getBody()));
@@ -99,18 +103,26 @@ public record BrokerCredentials(List<User> users) {
     }
 
     private static byte[] proofBy(User user, byte[] statement) {
-        Mac mac = mac("HmacSHA256", user);
+        Mac mac = keyed(newMac("HmacSHA256"), user);
         mac.update(("mqcontroller replication\0" + user.name() + "\0").getBytes(UTF_8));
         return mac.doFinal(statement);
     }
 
-    private static Mac mac(String algorithm, User user) {
+    private static Mac newMac(String algorithm) {
         try {
-            Mac mac = Mac.getInstance(algorithm);
-            mac.init(new SecretKeySpec(user.secret().getBytes(UTF_8), algorithm));
-            return mac;
+            return Mac.getInstance(algorithm);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this JVM has no " + algorithm, e);
+        }
+    }
+
+    /** Also discards what the MAC has read before. */
+    private static Mac keyed(Mac mac, User user) {
+        try {
+            mac.init(new SecretKeySpec(user.secret().getBytes(UTF_8), mac.getAlgorithm()));
+            return mac;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this JVM rejects a key for " + mac.getAlgorithm(), e);
         }
     }
 }

@@ -233,7 +233,7 @@ final class AgentBrokerController extends BrokerController {
 
     @Override
     public void start() throws Exception {
-        TlsContexts.removeWatcher(this);
+        TlsContexts.takeOver(this);
         resting.ifPresent(RestingServices::start);
         super.start();
         parts.start();

@@ -292,6 +292,11 @@ public final class CompatibilityTable {
                 LITE_SUBSCRIPTION, "liteTopicSet lmqSet", "Ljava/util/Set;", Feature.LITE_TOPICS, Trait.LITE_TOPICS),
         CONFIGURATION("broker/BrokerController", "configuration", type("remoting/Configuration")),
         TLS_CONTEXT("remoting/netty/NettyRemotingAbstract", "sslContext", "Lio/netty/handler/ssl/SslContext;"),
+        CODEC_THREADS(
+                SERVER,
+                "defaultEventExecutorGroup",
+                "Lio/netty/util/concurrent/DefaultEventExecutorGroup;",
+                Feature.HANDSHAKE_THREADS),
         SEND_RESULT(
                 "broker/processor/SendMessageProcessor",
                 "handlePutMessageResult",
@@ -451,7 +456,7 @@ public final class CompatibilityTable {
                     overrides("io/netty/resolver/SimpleNameResolver", "doResolve doResolveAll"),
                     overrides(
                             "io/netty/handler/ssl/SslContext",
-                            "isClient cipherSuites applicationProtocolNegotiator newEngine sessionContext"))
+                            "isClient cipherSuites applicationProtocolNegotiator newEngine newHandler sessionContext"))
             .flatMap(overrides -> overrides)
             .collect(Collectors.toUnmodifiableSet());
 

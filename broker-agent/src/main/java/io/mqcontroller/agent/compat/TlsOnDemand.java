@@ -1,16 +1,11 @@
 package io.mqcontroller.agent.compat;
 
 import io.mqcontroller.agent.jobs.JobKind;
-import io.netty.buffer.ByteBufAllocator;
-import io.netty.handler.ssl.ApplicationProtocolNegotiator;
 import io.netty.handler.ssl.SslContext;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.cert.CertificateException;
-import java.util.List;
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLSessionContext;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.remoting.RemotingServer;
 import org.apache.rocketmq.remoting.common.TlsMode;
@@ -23,11 +18,13 @@ import org.apache.rocketmq.remoting.netty.TlsSystemConfig;
  * each port before they open them, which takes seconds in a JVM that has just begun: so much later a broker that was killed would be
  * back.
  */
-public final class TlsOnDemand extends SslContext {
+public final class TlsOnDemand {
     /** Longer than a slave needs to be in the SyncStateSet. */
     private static final long AFTER_MS = 15_000;
 
     private SslContext made;
+
+    private TlsOnDemand() {}
 
     /** Not where the brokers speak TLS, nor where there are files with certificates: a mistake in them is said at the start. */
     public static boolean isEnough(NettyClientConfig client) {
@@ -41,7 +38,7 @@ public final class TlsOnDemand extends SslContext {
     public static void serve(TlsMode mode, RemotingServer... ports) {
         TlsOnDemand tls = new TlsOnDemand();
         for (RemotingServer port : ports) {
-            StoreInternals.replaceTls(port, mode, tls);
+            StoreInternals.replaceTls(port, mode, PortTls.of(port, tls::made));
         }
         JobKind.MAKE_CERTIFICATE.executeAfter(AFTER_MS, tls::made);
         LoggerFactory.getLogger("RocketmqBroker")
@@ -61,36 +58,5 @@ public final class TlsOnDemand extends SslContext {
             }
         }
         return made;
-    }
-
-    @Override
-    public boolean isClient() {
-        return false;
-    }
-
-    @Override
-    public List<String> cipherSuites() {
-        return made().cipherSuites();
-    }
-
-    @Override
-    @SuppressWarnings("deprecation") // Netty has no other type for it
-    public ApplicationProtocolNegotiator applicationProtocolNegotiator() {
-        return made().applicationProtocolNegotiator();
-    }
-
-    @Override
-    public SSLEngine newEngine(ByteBufAllocator allocator) {
-        return made().newEngine(allocator);
-    }
-
-    @Override
-    public SSLEngine newEngine(ByteBufAllocator allocator, String peerHost, int peerPort) {
-        return made().newEngine(allocator, peerHost, peerPort);
-    }
-
-    @Override
-    public SSLSessionContext sessionContext() {
-        return made().sessionContext();
     }
 }

@@ -1,7 +1,6 @@
 package io.mqcontroller.agent.config;
 
 import io.mqcontroller.agent.compat.RocketMqRelease;
-import io.mqcontroller.agent.compat.TlsOnDemand;
 import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.replica.Durability;
 import io.mqcontroller.agent.runtime.AgentConfig;
@@ -27,10 +26,8 @@ import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.common.MQVersion;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.annotation.ImportantField;
-import org.apache.rocketmq.remoting.common.TlsMode;
 import org.apache.rocketmq.remoting.netty.NettyClientConfig;
 import org.apache.rocketmq.remoting.netty.NettyServerConfig;
-import org.apache.rocketmq.remoting.netty.TlsSystemConfig;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.store.config.BrokerRole;
 import org.apache.rocketmq.store.config.FlushDiskType;
@@ -87,7 +84,7 @@ public record BrokerSettings(
         notices.addAll(VirtualIpSetup.replaceGuess(properties, broker.getBrokerIP1()));
         Properties durable = BrokerDefaults.applyTo(properties);
         parts.forEach(part -> MixAll.properties2Object(durable, part));
-        Properties faster = DataPathDefaults.beside(durable, RocketMqRelease.running(), usesTls(client));
+        Properties faster = DataPathDefaults.beside(durable, RocketMqRelease.running());
         parts.forEach(part -> MixAll.properties2Object(faster, part));
         BrokerPathConfigHelper.setBrokerConfigPath(file.toString());
         store.shortRetention().ifPresent(notices::add);
@@ -112,11 +109,6 @@ public record BrokerSettings(
     /** RocketMQ's objects, which hold the effective values. */
     List<Object> parts() {
         return List.of(broker, server, client, store, auth);
-    }
-
-    private static boolean usesTls(NettyClientConfig client) {
-        TlsMode mode = TlsSystemConfig.tlsMode;
-        return mode == TlsMode.ENFORCING || (mode == TlsMode.PERMISSIVE && !TlsOnDemand.isEnough(client));
     }
 
     /** The keys that have a meaning: RocketMQ looks for a value for each setter. */

@@ -29,8 +29,8 @@ final class DataPathDefaults {
                 : Optional.empty();
     }
 
-    /** The defaults that apply beside these keys of the file. TLS keeps the codec threads, because its handshakes are slow. */
-    static Properties beside(Properties file, RocketMqRelease release, boolean tls) {
+    /** The defaults that apply beside these keys of the file. */
+    static Properties beside(Properties file, RocketMqRelease release) {
         Properties defaults = new Properties();
         defaults.setProperty("haTransferBatchSize", Integer.toString(HA_BATCH_BYTES));
         if (release.has(Trait.ASYNCHRONOUS_POP_CHECKPOINTS)) {
@@ -47,7 +47,7 @@ final class DataPathDefaults {
             }
         }
         boolean threadsChosen = THREAD_KEYS.stream().anyMatch(file::containsKey);
-        if (release.has(Trait.OPTIONAL_CODEC_THREADS) && !tls && !threadsChosen) {
+        if (release.has(Trait.OPTIONAL_CODEC_THREADS) && !threadsChosen) {
             defaults.setProperty(CODEC_THREADS, "false");
             defaults.setProperty("serverSelectorThreads", Integer.toString(SOCKET_THREADS));
         }

@@ -45,8 +45,8 @@ class ConfigurationGoldenTest {
         List<String> facts = new ArrayList<>();
         Stream.concat(AgentConfig.effective(settings.properties()).keySet().stream(), ROCKETMQ_KEYS.stream())
                 .forEach(key -> facts.add((key + " = " + printed.getProperty(key)).strip()));
-        // These depend on the release and on TLS, so both are given.
-        DataPathDefaults.beside(new Properties(), new RocketMqRelease(5, 5, 1), false)
+        // These depend on the release.
+        DataPathDefaults.beside(new Properties(), new RocketMqRelease(5, 5, 1))
                 .forEach((key, value) -> facts.add(key + " = " + value));
         for (LeaseMode mode : LeaseMode.values()) {
             facts.add("masterLeaseMode accepts " + mode.name().toLowerCase(Locale.ROOT));

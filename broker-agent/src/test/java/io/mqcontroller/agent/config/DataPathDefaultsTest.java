@@ -14,26 +14,25 @@ class DataPathDefaultsTest {
     private final Properties file = new Properties();
 
     @Test
-    void codecThreadsStayWithTlsAndInOlderReleases() {
+    void codecThreadsStayOnlyInOlderReleases() {
         Map<String, String> withoutThreads = Map.of("haTransferBatchSize", "262144", "appendCkAsync", "true");
-        assertEquals("false", DataPathDefaults.beside(file, NEW, false).get("serverNettyWorkerGroupEnable"));
-        assertEquals(withoutThreads, DataPathDefaults.beside(file, NEW, true));
-        assertEquals(withoutThreads, DataPathDefaults.beside(file, new RocketMqRelease(5, 4, 0), false));
+        assertEquals("false", DataPathDefaults.beside(file, NEW).get("serverNettyWorkerGroupEnable"));
+        assertEquals(withoutThreads, DataPathDefaults.beside(file, new RocketMqRelease(5, 4, 0)));
     }
 
     @Test
     void theWriteBufferIsEmptiedPromptlyIfSendsWaitForThat() {
         file.setProperty("transientStorePoolEnable", "true");
-        assertNull(DataPathDefaults.beside(file, NEW, true).get("commitCommitLogLeastPages"));
+        assertNull(DataPathDefaults.beside(file, NEW).get("commitCommitLogLeastPages"));
 
         file.setProperty("allAckInSyncStateSet", "true");
-        assertEquals("0", DataPathDefaults.beside(file, NEW, true).get("commitCommitLogLeastPages"));
+        assertEquals("0", DataPathDefaults.beside(file, NEW).get("commitCommitLogLeastPages"));
 
         file.setProperty("flushDiskType", "SYNC_FLUSH");
-        assertEquals("1", DataPathDefaults.beside(file, NEW, true).get("commitIntervalCommitLog"));
+        assertEquals("1", DataPathDefaults.beside(file, NEW).get("commitIntervalCommitLog"));
 
         file.setProperty("commitIntervalCommitLog", "50");
-        assertNull(DataPathDefaults.beside(file, NEW, true).get("commitIntervalCommitLog"));
+        assertNull(DataPathDefaults.beside(file, NEW).get("commitIntervalCommitLog"));
     }
 
     @Test
@@ -49,6 +48,6 @@ class DataPathDefaultsTest {
         file.setProperty("haTransferBatchSize", "32768");
         file.setProperty("appendCkAsync", "false");
         file.setProperty("serverWorkerThreads", "32");
-        assertEquals(Map.of(), DataPathDefaults.beside(file, NEW, false));
+        assertEquals(Map.of(), DataPathDefaults.beside(file, NEW));
     }
 }

@@ -42,13 +42,15 @@ final class ClassListTraining {
             String endpoint = "127.0.0.1:" + deaf.getLocalPort();
             Mqctl.run(session, "status", "--endpoints", endpoint, "--timeout", "50ms");
         }
-        Mqctl.run(session, "status", "--help");
+        // It builds all commands.
+        Mqctl.run(session, "help", "status");
         ClusterStatus status = new ClusterStatus(
                 List.of(new ClusterStatus.Node(new Endpoint("localhost", 1), "n0", Optional.of(sample()), "")));
         for (Format format : Format.values()) {
             Renderer renderer = new Renderer(format, true);
             renderer.render(StatusCommand.report(status));
             renderer.render(GroupReports.describe(group()));
+            renderer.render(GroupReports.list(List.of(group())));
             renderer.render(EventReports.list(List.of(event()), true, ZoneId.systemDefault()));
         }
     }

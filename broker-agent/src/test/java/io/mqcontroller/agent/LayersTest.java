@@ -83,7 +83,7 @@ class LayersTest {
                                 .or(resideInAnyPackage(PURE))
                                 .or(
                                         nameMatching(
-                                                "io\\.mqcontroller\\.shared\\.\\w+\\.(Setting.*|ValueType|ReplicationTlsMode|PeerProfile|Addresses|ConfigFile)|\\[L.*Setting.*")))
+                                                "io\\.mqcontroller\\.shared\\.\\w+\\.(Setting.*|ValueType|ReplicationTlsMode|PeerProfile|Addresses|PortState|ConfigFile)|\\[L.*Setting.*")))
                 .check(CLASSES);
     }
 

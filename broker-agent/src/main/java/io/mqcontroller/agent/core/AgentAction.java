@@ -160,5 +160,5 @@ public sealed interface AgentAction {
      * Probe whether this port is open, by connecting and closing at once. Answered by {@link AgentEvent.PortProbed}, or
      * never.
      */
-    record ProbePort(long number, String address) implements AgentAction {}
+    record ProbePort(long number, String address, long timeoutMs) implements AgentAction {}
 }

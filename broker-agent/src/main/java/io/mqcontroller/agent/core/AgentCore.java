@@ -151,6 +151,7 @@ public final class AgentCore {
             periodicRequests.askForGroupSoon();
         }
         heartbeats.onReport();
+        masterWatch.onReport();
         shutdown.onReport();
         handOver.onReport();
     }

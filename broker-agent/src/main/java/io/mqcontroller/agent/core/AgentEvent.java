@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.core;
 
+import io.mqcontroller.shared.net.PortState;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -30,7 +30,8 @@ public sealed interface ControllerRequest {
      * @param resigns it takes no writes under {@code roleEpoch} any more, and wants to be replaced; or it
      *     declines elections after a failed promotion
      * @param registeredMs since the first registration of this process was answered
-     * @param masterGone of a slave: its master's port is closed or unreachable
+     * @param masterGone of a slave: its master's port is closed, or has long been unreachable since this leader was found
+     * @param masterUnreachable of a slave: its master's machine does not answer probes now
      * @param known the newest view that the agent follows
      * @param writesBlocked of a master: its broker is fenced
      */
@@ -54,6 +55,7 @@ public sealed interface ControllerRequest {
             HandOverReport handOver,
             long registeredMs,
             boolean masterGone,
+            boolean masterUnreachable,
             GroupView known,
             boolean writesBlocked,
             Optional<ElectableOffer> electable)

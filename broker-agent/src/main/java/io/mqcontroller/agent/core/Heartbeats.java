@@ -175,6 +175,7 @@ final class Heartbeats implements AgentTask {
                 handOver(resigns),
                 shared.nowMs - shared.registeredAtMs,
                 shared.isMasterGone(),
+                shared.isMasterUnreachable(),
                 shared.view,
                 permit.blocksMaster(),
                 keeper.offerWithLease());

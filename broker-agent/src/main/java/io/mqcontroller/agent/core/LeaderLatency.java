@@ -5,6 +5,8 @@ final class LeaderLatency {
     /** A leader that was frozen once must not be waited for without end the next time. */
     private static final long MAX_TIMEOUT_MS = 10_000;
 
+    private static final long SHORT_TIMEOUT_MS = 200;
+
     private static final long REPORT_EVERY_MS = 600_000;
 
     private final SharedState shared;
@@ -33,8 +35,12 @@ final class LeaderLatency {
         }
     }
 
-    /** For how long the leader may answer nothing while a request waits. */
+    /**
+     * For how long the leader may answer nothing while a request waits. The machine of a master that does not answer probes may have run
+     * the leader too. A slave has no lease to lose by searching early, and returns to a leader that was only slow.
+     */
     long timeoutMs() {
-        return Math.max(AgentSettings.REQUEST_TIMEOUT_MS, Math.min(MAX_TIMEOUT_MS, roundTripMs * 3 / 2));
+        long usualMs = Math.max(AgentSettings.REQUEST_TIMEOUT_MS, Math.min(MAX_TIMEOUT_MS, roundTripMs * 3 / 2));
+        return shared.unansweredProbes > 0 ? Math.clamp(3 * roundTripMs, SHORT_TIMEOUT_MS, usualMs) : usualMs;
     }
 }

@@ -208,6 +208,11 @@ final class LeaderSearch {
             outcomes.put(address, "knows of no leader");
             standing = Standing.WAITING;
             dialsInRound = 0;
+            if (shared.unansweredProbes > 0) {
+                // The leader was probably lost with the master. Handshakes with other controllers would only slow the
+                // election down.
+                pauseMs = MAX_PAUSE_MS;
+            }
             pause();
         }
     }

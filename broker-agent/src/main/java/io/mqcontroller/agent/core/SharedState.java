@@ -48,6 +48,9 @@ final class SharedState {
     /** The masterEpoch of the followed master if its port was found closed, or {@link #NO_EPOCH}. */
     int masterGoneEpoch;
 
+    /** How many probes in a row the followed master has left unanswered, up to two. Only a slave that it needs counts them. */
+    int unansweredProbes;
+
     /**
      * When the first registration of this process was answered: the broker may have lost the end of its log before
      * that, not since.
@@ -97,6 +100,11 @@ final class SharedState {
     /** Whether the port of the master that this slave follows was found closed. */
     boolean isMasterGone() {
         return state == AgentState.SLAVE && masterGoneEpoch != NO_EPOCH && masterGoneEpoch == roleEpoch;
+    }
+
+    /** One failed probe may be one lost packet. */
+    boolean isMasterUnreachable() {
+        return unansweredProbes >= 2;
     }
 
     void become(AgentState next, String cause) {

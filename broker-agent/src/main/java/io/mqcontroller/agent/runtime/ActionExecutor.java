@@ -10,6 +10,8 @@ import io.mqcontroller.agent.core.replica.SlaveRole;
 import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.jobs.OwnThread;
 import io.mqcontroller.agent.jobs.TaskQueue;
+import io.mqcontroller.shared.net.PortProbe;
+import io.mqcontroller.shared.net.PortState;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -39,7 +41,7 @@ final class ActionExecutor {
     private final IdentityFile identityFile;
     private final ExecutorService switches = OwnThread.ROLE_SWITCH.newPool(1);
     private final TaskQueue identityWrites = new TaskQueue(JobKind.STORE_IDENTITY);
-    private final PortProbe portProbe = new PortProbe();
+    private final TaskQueue portProbes = new TaskQueue(JobKind.PROBE_MASTER_PORT, 1);
     private final RoleChangeCommand roleChange;
     private volatile long brokerId;
     private CompletableFuture<Void> preparation = CompletableFuture.completedFuture(null);
@@ -214,7 +216,16 @@ final class ActionExecutor {
     }
 
     private void probePort(AgentAction.ProbePort action) {
-        portProbe.probe(action.address(), state -> mailbox.accept(new AgentEvent.PortProbed(action.number(), state)));
+        portProbes.replaceOldestIfFull(
+                () -> mailbox.accept(new AgentEvent.PortProbed(action.number(), stateOfPort(action))));
+    }
+
+    private static PortState stateOfPort(AgentAction.ProbePort action) {
+        try {
+            return PortProbe.stateOf(HostLookup.resolve(action.address()).getFirst(), null, action.timeoutMs());
+        } catch (IOException unknownHost) {
+            return PortState.UNKNOWN;
+        }
     }
 
     private void note(AgentAction.Note action) {

@@ -215,6 +215,7 @@ public final class ControllerCodec {
                         .setFailed(heartbeat.handOver().failed()))
                 .setRegisteredMs(heartbeat.registeredMs())
                 .setMasterGone(heartbeat.masterGone())
+                .setMasterUnreachable(heartbeat.masterUnreachable())
                 .setKnown(known)
                 .setCandidacy(candidacy(replica, heartbeat.address()))
                 .build();

@@ -3,11 +3,12 @@ package io.mqcontroller.agent.core;
 import static io.mqcontroller.agent.core.AgentHarness.*;
 import static org.junit.jupiter.api.Assertions.*;
 
+import io.mqcontroller.shared.net.PortState;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests what a slave tells a new leader about its master. */
+/** Tests what a slave tells the leader about its master. */
 class MasterWatchTest {
     private final AgentHarness agent = new AgentHarness();
 
@@ -138,6 +139,119 @@ class MasterWatchTest {
         agent.master(1, 2);
         newLeader();
         assertFalse(agent.did(AgentAction.ProbePort.class));
+    }
+
+    /** Lets the log grow for this long, and answers every probe. Returns their number. */
+    private int replicate(long ms, long gapMs) {
+        int probes = 0;
+        for (long passedMs = 10; passedMs <= ms; passedMs += 10) {
+            agent.maxOffset += passedMs % gapMs == 0 ? 1 : 0;
+            if (agent.after(10).did(AgentAction.ProbePort.class)) {
+                agent.on(new AgentEvent.PortProbed(probe().number(), PortState.OPEN));
+                probes++;
+            }
+        }
+        return probes;
+    }
+
+    private AgentAction.ProbePort nextProbe() {
+        for (int i = 0; i < 300 && !agent.did(AgentAction.ProbePort.class); i++) {
+            agent.pass(10);
+        }
+        return probe();
+    }
+
+    private void timesOut() {
+        AgentAction.ProbePort probe = nextProbe();
+        agent.nowMs += probe.timeoutMs();
+        agent.on(new AgentEvent.PortProbed(probe.number(), PortState.UNREACHABLE));
+    }
+
+    private boolean saysUnreachable() {
+        return agent.request(ControllerRequest.Heartbeat.class).masterUnreachable();
+    }
+
+    @Test
+    void aSilentMasterIsReportedAfterTwoUnansweredProbesAndUntilItAnswers() {
+        slave();
+        replicate(5_000, 10);
+        long lostMs = agent.nowMs;
+        timesOut();
+        assertFalse(saysUnreachable());
+        timesOut();
+        assertTrue(saysUnreachable());
+        assertFalse(says());
+        assertEquals(300, agent.nowMs - lostMs);
+        agent.on(new AgentEvent.PortProbed(nextProbe().number(), PortState.OPEN));
+        assertFalse(saysUnreachable());
+    }
+
+    @Test
+    void aPausedMasterIsProbedOnceAndNotReported() {
+        slave();
+        replicate(5_000, 10);
+        assertEquals(1, replicate(60_000, Long.MAX_VALUE));
+        assertFalse(agent.heartbeat().masterUnreachable());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 0", "300, 15", "1000, 25"})
+    void needlessProbesAreRareUnderAnyLoad(long gapMs, int mostInAMinute) {
+        slave();
+        replicate(10_000, gapMs);
+        int probes = replicate(60_000, gapMs);
+        assertTrue(probes <= mostInAMinute, probes + " probes");
+    }
+
+    @Test
+    void aFalseAlarmMakesProbesMorePatientForAWhile() {
+        slave();
+        replicate(5_000, 10);
+        timesOut();
+        replicate(1_000, 10);
+        assertEquals(200, nextProbe().timeoutMs());
+        replicate(60_000, 10);
+        assertEquals(100, nextProbe().timeoutMs());
+    }
+
+    @Test
+    void aDistantMasterGetsTimeForItsRoundTrips() {
+        slave();
+        agent.maxOffset++;
+        long measurement = agent.tick().last(AgentAction.ProbePort.class).number();
+        agent.nowMs += 150;
+        agent.maxOffset++;
+        agent.on(new AgentEvent.PortProbed(measurement, PortState.OPEN));
+        assertEquals(400, nextProbe().timeoutMs());
+    }
+
+    @Test
+    void aPortThatHasNeverAnsweredProvesNothing() {
+        slave();
+        agent.maxOffset++;
+        for (int i = 0; i < 4; i++) {
+            timesOut();
+            agent.tick();
+        }
+        assertFalse(agent.heartbeat().masterUnreachable());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"WEAKER, 1", "ALL_IN_SYNC, 3"})
+    void aSlaveThatItsMasterDoesNotNeedDoesNotWatchItsLog(AckRule rule, long member) {
+        agent.wanted = rule;
+        agent.registered(view(2, 5, 8, 2, member)).done();
+        agent.pass(10_000);
+        assertEquals(0, replicate(5_000, 1_000));
+    }
+
+    @Test
+    void aLeaderThatIsSilentWithTheMasterIsLeftEarly() {
+        slave();
+        replicate(5_000, 10);
+        agent.answering = false;
+        timesOut();
+        assertTrue(agent.pass(200).did(AgentAction.Dial.class));
     }
 
     @Test

@@ -36,7 +36,8 @@ import org.junit.jupiter.api.Test;
 /** Checks which field carries which value between the agent and the controllers. Distinct values reveal swapped fields. */
 @NullMarked
 class ControllerMessagesGoldenTest {
-    private static final List<String> FLAGS = List.of("learner", "resigns", "masterGone", "writesBlocked", "connected");
+    private static final List<String> FLAGS =
+            List.of("learner", "resigns", "masterGone", "masterUnreachable", "writesBlocked", "connected");
     private static final String GROUP = """
             group {
               master: 1 master_epoch: 3 sync_state_set: [1, 2] sync_state_set_epoch: 4
@@ -151,6 +152,7 @@ class ControllerMessagesGoldenTest {
                                 new HandOverReport(21, 22, "why it failed"),
                                 23,
                                 flag.equals("masterGone"),
+                                flag.equals("masterUnreachable"),
                                 VIEW,
                                 flag.equals("writesBlocked"),
                                 Optional.empty()));

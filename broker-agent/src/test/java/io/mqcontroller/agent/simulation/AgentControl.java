@@ -336,6 +336,7 @@ final class AgentControl implements BrokerControl {
                 .probePort(
                         broker,
                         simulation.broker(action.address()),
+                        action.timeoutMs(),
                         state -> step(new AgentEvent.PortProbed(action.number(), state)));
     }
 

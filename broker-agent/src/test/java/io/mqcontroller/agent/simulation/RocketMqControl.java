@@ -264,6 +264,7 @@ final class RocketMqControl implements BrokerControl {
                 HandOverReport.NONE,
                 0,
                 false,
+                false,
                 new GroupView(0, 0, SyncStateSet.of(0, List.of()), List.of()),
                 false,
                 Optional.empty());

@@ -41,6 +41,7 @@ import io.mqcontroller.raft.core.RoleName;
 import io.mqcontroller.raft.node.ProposalResult;
 import io.mqcontroller.raft.node.ReadResult;
 import io.mqcontroller.raft.simulation.Chance;
+import io.mqcontroller.shared.net.PortState;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -347,7 +348,20 @@ final class SimController extends SimProcess
             case Effect.WriteSnapshotChunk chunk -> writeSnapshotChunk(chunk);
             case Effect.RestoreStateMachine restore -> restoreStateMachine(restore);
             case Effect.PeerDistrusted _ -> {}
+            case Effect.ProbePeer probe -> probePeer(probe, 2);
         }
+    }
+
+    private void probePeer(Effect.ProbePeer probe, int attempts) {
+        long timeoutMs = probe.timeoutMs() + 4 * simulation.plan().minDelayUs() / 1_000;
+        simulation.network().probePort(this, members.get(probe.peer()), timeoutMs, state -> {
+            if (state == PortState.UNREACHABLE && attempts > 1) {
+                probePeer(probe, attempts - 1);
+            } else if (state != PortState.OPEN) {
+                forRaft.add(new Event.PeerGone(probe.peer()));
+                work();
+            }
+        });
     }
 
     private void persist(Effect.Persist effect) {

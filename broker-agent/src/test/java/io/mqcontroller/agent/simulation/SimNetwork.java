@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.simulation;
 
-import io.mqcontroller.agent.core.PortState;
 import io.mqcontroller.raft.simulation.Chance;
+import io.mqcontroller.shared.net.PortState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -16,7 +16,6 @@ import java.util.function.Consumer;
  */
 final class SimNetwork {
     private static final long SILENCE_NOTICED_US = 10_000_000;
-    private static final long PROBE_TIMEOUT_US = 500_000;
 
     private final Simulation simulation;
     private final Chance chance;
@@ -159,23 +158,22 @@ final class SimNetwork {
         return link;
     }
 
-    /** Probes whether a process listens. Some probes get no outcome, as when the probing thread is busy. */
-    void probePort(SimProcess from, SimProcess to, Consumer<PortState> outcome) {
+    /**
+     * Probes whether a process listens. Its kernel answers, so a pause of either process does not fail the probe. Some probes get no
+     * outcome, as when the probing thread is busy.
+     */
+    void probePort(SimProcess from, SimProcess to, long timeoutMs, Consumer<PortState> outcome) {
         boolean lost = !healed && chance.permille(simulation.plan().lossPermille());
         if (!healed && !lost && chance.permille(100)) {
             return;
         }
-        int life = from.life();
-        if (lost || isCut(from, to) || isCut(to, from)) {
-            simulation
-                    .time()
-                    .after(PROBE_TIMEOUT_US, () -> from.deliver(life, () -> outcome.accept(PortState.UNREACHABLE)));
-            return;
-        }
-        simulation.time().after(delayUs(to, 0), () -> {
+        long roundTripUs = delayUs(to, 0) + delayUs(from, 0) + 2 * slow.getOrDefault(from.name + ">" + to.name, 0L);
+        if (lost || isCut(from, to) || isCut(to, from) || roundTripUs > timeoutMs * 1_000) {
+            from.after(timeoutMs * 1_000, () -> outcome.accept(PortState.UNREACHABLE));
+        } else {
             PortState state = to.isRunning() ? PortState.OPEN : PortState.REFUSED;
-            simulation.time().after(delayUs(from, 0), () -> from.deliver(life, () -> outcome.accept(state)));
-        });
+            from.after(roundTripUs, () -> outcome.accept(state));
+        }
     }
 
     /** The process is gone: its machine closes its connections, or is gone as well and says nothing. */

@@ -234,6 +234,7 @@ public interface ControllerService {
             HandOverReport handOver,
             long registeredMs,
             boolean masterGone,
+            boolean masterUnreachable,
             Candidacy candidacy,
             KnownState known,
             ConnectionId connection) {

@@ -21,9 +21,9 @@ final class DeadlineQueue {
 
     /** Sees to it that the queue looks at {@code life} no later than at its deadline. */
     void ensureQueued(ReplicaLife life) {
-        if (life.deadlineMs < life.queuedDueMs) {
-            life.queuedDueMs = life.deadlineMs;
-            queue.add(new Due(life.deadlineMs, sequence++, life));
+        if (life.dueMs() < life.queuedDueMs) {
+            life.queuedDueMs = life.dueMs();
+            queue.add(new Due(life.dueMs(), sequence++, life));
         }
     }
 
@@ -36,7 +36,7 @@ final class DeadlineQueue {
                 continue; // shortened or forgotten meanwhile: an earlier look has taken its place
             }
             life.queuedDueMs = Long.MAX_VALUE;
-            if (life.deadlineMs > nowMs) {
+            if (life.dueMs() > nowMs) {
                 ensureQueued(life);
             } else {
                 onDue.accept(life);

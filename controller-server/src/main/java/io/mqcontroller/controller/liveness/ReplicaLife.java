@@ -66,7 +66,13 @@ final class ReplicaLife {
 
     long deadlineMs;
 
-    /** The due time under which it stands in the deadline queue; never above {@code deadlineMs} while it is alive. */
+    /** When it dies because its slaves cannot reach it; {@link Long#MAX_VALUE} without their agreement. A heartbeat clears it. */
+    long suspectedDueMs = Long.MAX_VALUE;
+
+    /** The masterEpoch whose master its newest heartbeat reported as unreachable, or -1. */
+    int unreachableEpoch = -1;
+
+    /** The due time under which it stands in the deadline queue; never above {@link #dueMs} while it is alive. */
     long queuedDueMs = Long.MAX_VALUE;
 
     /** Whether it is in the queue of the {@link HeartbeatRelay}. */
@@ -75,6 +81,15 @@ final class ReplicaLife {
     ReplicaLife(ReplicaKey key, long timeoutMs) {
         this.key = key;
         this.timeoutMs = timeoutMs;
+    }
+
+    long dueMs() {
+        return Math.min(deadlineMs, suspectedDueMs);
+    }
+
+    /** Whether it has been silent for so long that an election passes it over. */
+    boolean isOverdue(long nowMs) {
+        return silentMs(nowMs) > timeoutMs / 2;
     }
 
     boolean isRestarting() {
@@ -103,7 +118,7 @@ final class ReplicaLife {
                 fitness,
                 candidacy,
                 waitLeftMs,
-                closing || silentMs(nowMs) > timeoutMs / 2);
+                closing || isOverdue(nowMs));
     }
 
     /** Time since the newest heartbeat, or -1 without one. */

@@ -1,11 +1,13 @@
 package io.mqcontroller.controller.liveness;
 
 import io.mqcontroller.controller.config.Settings;
+import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.LivenessView;
+import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.controller.state.ReplicaReport;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.shared.broker.PeerProfile;
@@ -24,7 +26,7 @@ import java.util.function.Predicate;
  * Table of the replicas' liveness. Every member has one, from the heartbeats that it receives; only the leader's
  * counts, which gets the relayed heartbeats of the other members as well. A replica dies when its deadline comes: its
  * own timeout after its newest heartbeat through any controller, or soon after the last of its connections has closed.
- * Not thread safe.
+ * A master also dies when it misses a heartbeat while its slaves cannot reach its machine. Not thread safe.
  */
 public final class ReplicaLiveness {
 
@@ -129,6 +131,7 @@ public final class ReplicaLiveness {
         travel(life, self, connection, nowMs);
         life.alive = false;
         life.restartedAtMs = nowMs;
+        life.suspectedDueMs = Long.MAX_VALUE;
         life.deadlineMs = nowMs + INTRODUCTION_GRACE_MS;
         deadlines.ensureQueued(life);
     }
@@ -287,7 +290,8 @@ public final class ReplicaLiveness {
     public List<ReplicaKey> expire(long nowMs) {
         List<ReplicaKey> expired = new ArrayList<>();
         deadlines.fire(nowMs, life -> {
-            if (life.alive && life.presumed && brokersWait && nowMs - life.presumedMs < LONGEST_WAIT_MS) {
+            boolean mayBeWaiting = life.presumed && brokersWait && life.suspectedDueMs > nowMs;
+            if (life.alive && mayBeWaiting && nowMs - life.presumedMs < LONGEST_WAIT_MS) {
                 life.deadlineMs = nowMs + LOOK_AGAIN_MS;
                 deadlines.ensureQueued(life);
             } else if (life.alive || life.isRestarting()) {
@@ -458,6 +462,43 @@ public final class ReplicaLiveness {
         }
     }
 
+    /**
+     * Notes whether a slave reports its master's machine as unreachable. While the slaves agree on that, the master dies as soon as its
+     * next heartbeat is late. That applies only with all-ack, because another election would wait for the lease anyway.
+     */
+    public void setMasterUnreachable(BrokerGroup group, BrokerId slave, boolean unreachable, long nowMs) {
+        ReplicaLife witness = find(group.key(), slave);
+        if (witness == null || (!unreachable && witness.unreachableEpoch < 0)) {
+            return;
+        }
+        witness.unreachableEpoch = unreachable ? group.masterEpoch() : -1;
+        ReplicaLife master = group.masterReplica()
+                .filter(Replica::agent)
+                .map(replica -> find(group.key(), replica.id()))
+                .orElse(null);
+        if (master == null || !master.alive) {
+            return;
+        }
+        master.suspectedDueMs = Long.MAX_VALUE;
+        if (group.weakestAckRule() == AckRule.ALL_IN_SYNC && agreeOnUnreachableMaster(group, nowMs)) {
+            // Three heartbeats fit into a timeout.
+            long lateMs = master.heardAtMs + master.timeoutMs / 3 + settings.get(Settings.LOSS_GRACE);
+            master.suspectedDueMs = Math.max(nowMs, lateMs);
+            deadlines.ensureQueued(master);
+        }
+    }
+
+    /** Every slave that an election would consider must agree. One that was lost with the master could otherwise win it. */
+    private boolean agreeOnUnreachableMaster(BrokerGroup group, long nowMs) {
+        List<ReplicaLife> slaves = group.syncStateSet().members().stream()
+                .filter(id -> !group.isMaster(id))
+                .map(id -> find(group.key(), id))
+                .filter(life -> life != null && life.alive && (life.presumed || !life.isOverdue(nowMs)))
+                .toList();
+        return !slaves.isEmpty()
+                && slaves.stream().allMatch(life -> !life.presumed && life.unreachableEpoch == group.masterEpoch());
+    }
+
     private long unheardGraceMs(ReplicaLife life, boolean agent, long nowMs) {
         if (agent) {
             return INTRODUCTION_GRACE_MS;
@@ -626,6 +667,7 @@ public final class ReplicaLiveness {
         life.presumed = false;
         life.restartedAtMs = ReplicaLife.NEVER;
         life.deadlineMs = deadlineMs;
+        life.suspectedDueMs = Long.MAX_VALUE;
         deadlines.ensureQueued(life);
     }
 }

@@ -222,8 +222,8 @@ final class AgentHeartbeats {
     }
 
     /**
-     * A slave that misses its master counts only if the master was not heard yet: else its own heartbeats and
-     * connections tell.
+     * One slave's report that its master is gone counts only if the master was not heard yet: else its own heartbeats and
+     * connections tell. Reports of an unreachable master count when they agree.
      */
     private void noteMissedMaster(AgentHeartbeat heartbeat, BrokerGroup group) {
         boolean follows = heartbeat.role() == AgentRole.SLAVE
@@ -232,6 +232,7 @@ final class AgentHeartbeats {
         if (heartbeat.masterGone() && follows && group.master().isPresent()) {
             liveness.missed(new ReplicaKey(group.key(), group.master().get()), clock.nowMs());
         }
+        liveness.setMasterUnreachable(group, heartbeat.id(), heartbeat.masterUnreachable() && follows, clock.nowMs());
     }
 
     /** An agent that has just started has not sampled its health yet. */

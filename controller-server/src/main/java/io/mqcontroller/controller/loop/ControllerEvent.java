@@ -42,6 +42,7 @@ public sealed interface ControllerEvent {
             return !(request instanceof AgentHeartbeat heartbeat)
                     || heartbeat.resigns()
                     || heartbeat.masterGone()
+                    || heartbeat.masterUnreachable()
                     || heartbeat.known().writesBlocked();
         }
     }

@@ -181,6 +181,7 @@ public final class AgentRequests {
                 handOver(request),
                 Math.max(0, request.getRegisteredMs()),
                 request.getMasterGone(),
+                request.getMasterUnreachable(),
                 candidacy(request.getCandidacy()),
                 known(request.getKnown()),
                 connection);

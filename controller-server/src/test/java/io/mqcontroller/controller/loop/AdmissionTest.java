@@ -163,6 +163,7 @@ class AdmissionTest {
                             b.handOver(),
                             b.registeredMs(),
                             false,
+                            false,
                             b.candidacy(),
                             b.known(),
                             connection()));

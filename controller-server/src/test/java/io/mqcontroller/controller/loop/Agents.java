@@ -68,6 +68,7 @@ final class Agents {
         int knownEpoch;
         long registeredMs = 60_000;
         boolean masterGone;
+        boolean masterUnreachable;
         Candidacy candidacy = Candidacy.UNKNOWN;
         StoreCondition store = StoreCondition.HEALTHY;
         List<String> unreplicatedFeatures = List.of();
@@ -141,6 +142,7 @@ final class Agents {
                     handOver,
                     registeredMs,
                     masterGone,
+                    masterUnreachable,
                     candidacy,
                     known,
                     new ConnectionId(broker.connection));

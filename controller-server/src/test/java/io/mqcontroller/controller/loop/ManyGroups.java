@@ -408,6 +408,7 @@ final class ManyGroups {
                 HandOverReport.NONE,
                 nowMs,
                 false,
+                false,
                 new Candidacy(0, end, 0, false, true),
                 KnownState.UNKNOWN,
                 connection(group, id));

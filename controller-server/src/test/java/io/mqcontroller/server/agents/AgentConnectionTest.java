@@ -221,6 +221,7 @@ class AgentConnectionTest {
                 .setHeartbeat(heartbeat()
                         .setRegisteredMs(60_000)
                         .setMasterGone(true)
+                        .setMasterUnreachable(true)
                         .setCandidacy(io.mqcontroller.proto.controller.Candidacy.newBuilder()
                                 .setMinOffset(0)
                                 .setDurableOffset(80)
@@ -284,6 +285,7 @@ class AgentConnectionTest {
                                 .build(),
                         HandOverReport.NONE,
                         60_000,
+                        true,
                         true,
                         new Candidacy(0, 80, -1, true, false),
                         KnownState.UNKNOWN,

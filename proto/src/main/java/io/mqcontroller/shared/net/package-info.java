@@ -1,2 +1,2 @@
-/** Parses addresses and their ranges, and reads the names and the role in a certificate. */
+/** Parses addresses and their ranges, probes ports, and reads the names and the role in a certificate. */
 package io.mqcontroller.shared.net;

@@ -49,6 +49,14 @@ public sealed interface Effect {
      */
     record PeerDistrusted(NodeId peer, String reason) implements Effect {}
 
+    /**
+     * Find out whether this silent peer's machine still accepts connections, which it does for a paused process. Answered by
+     * {@link Event.PeerGone} if it does not.
+     *
+     * @param timeoutMs what an attempt may take beyond the usual round trips
+     */
+    record ProbePeer(NodeId peer, long timeoutMs) implements Effect {}
+
     /** A proposal is refused: it is not in the log and never will be. */
     record ProposalRejected(ProposalId id, Rejection rejection, Optional<NodeId> leader) implements Effect {}
 

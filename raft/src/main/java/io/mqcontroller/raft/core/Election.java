@@ -37,6 +37,19 @@ final class Election {
             campaign();
         } else {
             askAgain();
+            probeSilentLeader();
+        }
+    }
+
+    /** The election timeout allows for a leader that is paused or starved. A lost machine need not be waited for that long. */
+    private void probeSilentLeader() {
+        long slackMs = Math.max(1, member.settings.electionTimeoutMs() / 10);
+        if (member.role instanceof Role.Follower follower
+                && follower.leader.isPresent()
+                && !follower.leaderProbed
+                && member.nowMs - follower.heardMs >= member.settings.heartbeatIntervalMs() + slackMs) {
+            follower.leaderProbed = true;
+            member.effects.add(new Effect.ProbePeer(follower.leader.get(), slackMs));
         }
     }
 
@@ -150,7 +163,8 @@ final class Election {
     private String causeOfTimeout() {
         return switch (member.role) {
             case Role.Follower follower
-            when follower.leaderGone -> "nothing listens at the address of leader " + follower.leader.orElseThrow();
+            when follower.leaderGone ->
+                "no connection is accepted at the address of leader " + follower.leader.orElseThrow();
             case Role.Follower follower
             when follower.leader.isPresent() ->
                 "no word from leader " + follower.leader.get() + " for " + (member.nowMs - follower.heardMs) + " ms";
@@ -263,6 +277,7 @@ final class Election {
             member.roleChanged("leader " + leader + " of this term speaks");
         }
         follower.heardMs = member.nowMs;
+        follower.leaderProbed = false;
         follower.leaderGone = false;
         learnerIsNeeded = false;
         member.leaderHeardMs = member.nowMs;

@@ -16,8 +16,8 @@ public sealed interface Event {
     }
 
     /**
-     * Nobody listens at a peer's address any more: its process seems to have ended. May be wrong, as behind a firewall; then it
-     * costs a pre-vote.
+     * A peer's address accepts no connections any more: its process or its machine seems to be gone. May be wrong, as behind a
+     * firewall; then it costs a pre-vote.
      */
     record PeerGone(NodeId peer) implements Event {
         public PeerGone {

@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * <table>
  * <caption>Transitions</caption>
  * <tr><th>from</th><th>cause</th><th>to</th></tr>
- * <tr><td>Follower</td><td>election timeout, sooner when the leader's process seems to have ended</td><td>PreCandidate</td></tr>
+ * <tr><td>Follower</td><td>election timeout, sooner when the leader's process or machine seems to be gone</td><td>PreCandidate</td></tr>
  * <tr><td>Follower</td><td>TimeoutNow from its leader</td><td>Candidate</td></tr>
  * <tr><td>PreCandidate</td><td>a majority would vote for it</td><td>Candidate, in the next term</td></tr>
  * <tr><td>PreCandidate, Candidate</td><td>election timeout</td><td>PreCandidate</td></tr>
@@ -34,7 +34,9 @@ sealed interface Role {
         long electionDeadlineMs;
         /** When the leader was last heard; of no meaning without a leader. */
         long heardMs;
-        /** Nobody has listened at the leader's address since then. */
+        /** The leader's address has been probed since then. */
+        boolean leaderProbed;
+        /** The leader's address has accepted no connection since then. */
         boolean leaderGone;
         /** This log equals the leader's up to here; {@code ackedIndex <= verifiedIndex}. */
         long verifiedIndex;

@@ -208,6 +208,7 @@ final class RaftLoop implements Runnable {
             case Effect.Persist write -> disk.persist(write);
             case Effect.Send send -> transport.send(send.to(), send.message());
             case Effect.PeerDistrusted distrusted -> transport.hangUp(distrusted.peer(), distrusted.reason());
+            case Effect.ProbePeer probe -> transport.probe(probe.peer(), probe.timeoutMs());
             case Effect.Apply apply -> apply(apply);
             case Effect.ProposalRejected rejected ->
                 proposals.reject(rejected.id(), new ProposalResult.NotDone(rejected.rejection(), rejected.leader()));

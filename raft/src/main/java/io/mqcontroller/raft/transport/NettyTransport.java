@@ -41,6 +41,9 @@ public final class NettyTransport implements Transport {
      */
     private final ExecutorService memory;
 
+    /** Probes block too, and must not delay the dials of an election. */
+    private final ExecutorService prober;
+
     /** The connection that each peer sends over: the newest one counts. */
     private final Map<NodeId, Channel> inbound = new ConcurrentHashMap<>();
 
@@ -59,6 +62,7 @@ public final class NettyTransport implements Transport {
         this.security = security;
         this.resolver = threadNamed("raft-resolver-" + settings.self());
         this.memory = threadNamed("raft-peers-" + settings.self());
+        this.prober = threadNamed("raft-prober-" + settings.self());
         this.admission = new Admission(settings, memory);
         this.links = new PeerLinks(settings, loops, resolver, new Answers(), security);
     }
@@ -127,6 +131,13 @@ public final class NettyTransport implements Transport {
     }
 
     @Override
+    public void probe(NodeId peer, long timeoutMs) {
+        links.find(peer).ifPresent(link -> link.probe(prober, timeoutMs));
+        // An election may follow, and followers may never have sent each other anything.
+        links.greet();
+    }
+
+    @Override
     public void greet() {
         links.greet();
     }
@@ -181,6 +192,7 @@ public final class NettyTransport implements Transport {
         inbound.values().forEach(Channel::close);
         resolver.shutdownNow();
         memory.shutdownNow();
+        prober.shutdownNow();
     }
 
     /** Passes the answers of peers to the receiver. */

@@ -17,6 +17,7 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelPromise;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledFuture;
@@ -39,6 +40,10 @@ final class OutboundPeerHandler extends ChannelDuplexHandler {
     private long submittedBytes;
     private long takenBytes;
     private long pings;
+    private long pingedNanos;
+    /** Slower round trips have waited for a thread or behind entries, which a probe does not. */
+    private long fastestRoundTripMs = Long.MAX_VALUE;
+
     private boolean welcomed;
     private boolean challenged;
     private ScheduledFuture<?> pinging;
@@ -87,6 +92,7 @@ final class OutboundPeerHandler extends ChannelDuplexHandler {
         if (silentMs > settings.silenceTimeoutMs()) {
             end(ctx, "the peer has not responded for more than " + settings.silenceTimeoutMs() + " ms");
         } else {
+            pingedNanos = System.nanoTime();
             send(
                     ctx,
                     PeerFrame.newBuilder()
@@ -127,11 +133,20 @@ final class OutboundPeerHandler extends ChannelDuplexHandler {
             } else if (frame.hasHelloReply()) {
                 onHelloReply(ctx, frame.getHelloReply());
             } else if (frame.hasPong() && welcomed) {
+                onPong(ctx, frame.getPong().getNumber());
                 security.onMembersOfPeer(frame.getPong().getMembersMap().entrySet().stream()
                         .collect(Collectors.toMap(member -> new NodeId(member.getKey()), Map.Entry::getValue)));
             }
         } finally {
             ReferenceCountUtil.release(payload);
+        }
+    }
+
+    private void onPong(ChannelHandlerContext ctx, long number) {
+        if (number == pings && ctx.channel().remoteAddress() instanceof InetSocketAddress from) {
+            long tookMs = TimeUnit.NANOSECONDS.toMillis(lastHeardNanos - pingedNanos);
+            fastestRoundTripMs = Math.min(fastestRoundTripMs, tookMs);
+            link.onPong(from, fastestRoundTripMs);
         }
     }
 

@@ -8,6 +8,8 @@ import io.mqcontroller.proto.frame.FrameWriter;
 import io.mqcontroller.proto.raft.HelloRefusal;
 import io.mqcontroller.proto.release.Release;
 import io.mqcontroller.raft.core.NodeId;
+import io.mqcontroller.shared.net.PortProbe;
+import io.mqcontroller.shared.net.PortState;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -75,6 +77,11 @@ final class PeerLink {
 
     private volatile boolean answeredByFile;
 
+    /** Where the peer last answered a ping; empty before the first. */
+    private volatile Optional<Reached> reached = Optional.empty();
+
+    private final AtomicBoolean probing = new AtomicBoolean();
+
     /** Written by the event loop only. */
     private volatile State state = State.IDLE;
 
@@ -86,6 +93,8 @@ final class PeerLink {
     private long notBeforeNanos = System.nanoTime();
     private Optional<String> loggedFailure = Optional.empty();
 
+    private record Reached(InetSocketAddress address, long roundTripMs) {}
+
     /** Is told how peers answer hello. Called on event loops. */
     interface Observer {
         /** The peer accepts this member; {@code remembers} as in {@link PeerLink#onReady}. */
@@ -93,7 +102,7 @@ final class PeerLink {
 
         void onRefused(NodeId peer, Refusal refusal);
 
-        /** Nobody listens at the address of a peer that had answered there. */
+        /** The address of a peer that had answered there accepts no connections. Also called by a probe's thread. */
         void onGone(NodeId peer);
     }
 
@@ -262,6 +271,42 @@ final class PeerLink {
                 }
             }
         });
+    }
+
+    /** The peer has answered a ping. On the event loop. */
+    void onPong(InetSocketAddress from, long fastestRoundTripMs) {
+        reached = Optional.of(new Reached(from, fastestRoundTripMs));
+    }
+
+    /** See {@link Transport#probe}. From any thread. */
+    void probe(ExecutorService prober, long timeoutMs) {
+        Optional<Reached> known = reached;
+        if (known.isPresent() && probing.compareAndSet(false, true)) {
+            try {
+                prober.execute(() -> {
+                    try {
+                        probe(known.get(), timeoutMs);
+                    } finally {
+                        probing.set(false);
+                    }
+                });
+            } catch (RejectedExecutionException closing) {
+                probing.set(false);
+            }
+        }
+    }
+
+    private void probe(Reached known, long timeoutMs) {
+        InetSocketAddress source = PeerAddress.sourceFor(known.address(), security);
+        long limitMs = timeoutMs + 2 * known.roundTripMs();
+        PortState port = PortProbe.stateOf(known.address(), source, limitMs);
+        if (port == PortState.UNREACHABLE) {
+            // One failed probe may be one lost packet.
+            port = PortProbe.stateOf(known.address(), source, limitMs);
+        }
+        if (port == PortState.UNREACHABLE || port == PortState.REFUSED) {
+            observer.onGone(peer);
+        }
     }
 
     /**

@@ -41,6 +41,13 @@ public interface Transport extends AutoCloseable {
     /** Ends the connection over which this member sends, because of what it has sent. It may dial again. Any thread. */
     void hangUp(NodeId peer, String reason);
 
+    /**
+     * Tries whether a member's address still accepts connections, and calls {@link Receiver#onGone} if not. Any thread.
+     *
+     * @param timeoutMs what an attempt may take beyond the usual round trips
+     */
+    void probe(NodeId peer, long timeoutMs);
+
     /** Dials all members that are not connected, without anything to send. Any thread. */
     void greet();
 
@@ -81,7 +88,7 @@ public interface Transport extends AutoCloseable {
 
         void onRefused(NodeId peer, Refusal refusal);
 
-        /** The connection to the peer has ended, and nobody listens at its address any more. */
+        /** The peer's address accepts no connections any more. */
         default void onGone(NodeId peer) {}
     }
 }

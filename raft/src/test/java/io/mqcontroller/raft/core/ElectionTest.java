@@ -139,6 +139,21 @@ class ElectionTest {
                         .orElseThrow());
     }
 
+    @Test
+    void aSilentLeaderIsProbedOnceAndStaysUnlessTheProbeFails() {
+        TestMember member = TestMember.ofThree();
+        for (int silences = 1; silences <= 2; silences++) {
+            member.receive(B, TestMember.append(3, List.of(), 0, 0, 0));
+            member.sync();
+            member.tickAfter(2 * HEARTBEAT_MS - 1);
+            assertEquals(silences - 1, member.effects(Effect.ProbePeer.class).count());
+            member.tickAfter(1);
+            member.tickAfter(TestMember.ELECTION_TIMEOUT_MS - 2 * HEARTBEAT_MS - 1);
+            assertEquals(silences, member.effects(Effect.ProbePeer.class).count());
+            assertEquals(RoleName.FOLLOWER, member.core.status().role());
+        }
+    }
+
     /** A firewall may refuse connections in the name of a leader that works. */
     @Test
     void aLeaderThatIsHeardHasNotEnded() {

@@ -51,6 +51,11 @@ final class ObservedTransport implements Transport {
     }
 
     @Override
+    public void probe(NodeId peer, long timeoutMs) {
+        transport.probe(peer, timeoutMs);
+    }
+
+    @Override
     public void greet() {
         transport.greet();
     }

@@ -41,6 +41,7 @@ final class MemberEffects {
             case Effect.Persist write -> disk.persist(write);
             case Effect.Send send -> send(send);
             case Effect.PeerDistrusted distrusted -> throw new AssertionError(distrusted);
+            case Effect.ProbePeer probe -> simulation.probe(node, probe);
             case Effect.Apply apply -> apply(apply);
             case Effect.ProposalRejected rejected -> requests.reject(rejected);
             case Effect.ReadReady ready -> requests.complete(ready, state);

@@ -4,7 +4,7 @@ import io.mqcontroller.raft.core.Event;
 
 /**
  * Tells members that nobody listens any more where a peer did: soon after that one has crashed, not always, and sometimes of a
- * peer that lives, as behind a firewall.
+ * peer that lives, as behind a firewall. It also answers their probes.
  */
 final class PortWatch {
     private static final int NOTICED_PERMILLE = 800;
@@ -17,6 +17,13 @@ final class PortWatch {
     PortWatch(Simulation simulation, long seed) {
         this.simulation = simulation;
         this.chance = new Chance(Trace.mix(seed, 0x706f_7274));
+    }
+
+    /** Two attempts across a partition time out. */
+    void probe(SimNode from, SimNode to, long timeoutMs) {
+        if (simulation.network().isCutEitherWay(from.number(), to.number())) {
+            simulation.time().after(2 * timeoutMs * 1_000, () -> from.deliver(new Event.PeerGone(to.id())));
+        }
     }
 
     void onCrashed(SimNode crashed) {

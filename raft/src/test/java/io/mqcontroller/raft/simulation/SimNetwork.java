@@ -120,6 +120,10 @@ final class SimNetwork {
     }
 
     /** What {@code from} sends does not reach {@code to} any more, what is under way included. */
+    boolean isCutEitherWay(int one, int other) {
+        return cut[one][other] || cut[other][one];
+    }
+
     void cutOneWay(int from, int to) {
         cut[from][to] = from != to;
     }

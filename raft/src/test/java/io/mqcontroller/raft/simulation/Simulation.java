@@ -1,6 +1,7 @@
 package io.mqcontroller.raft.simulation;
 
 import io.mqcontroller.raft.core.Configuration;
+import io.mqcontroller.raft.core.Effect;
 import io.mqcontroller.raft.core.Message;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.core.RoleName;
@@ -120,6 +121,10 @@ public final class Simulation {
         StoreNumbers.Hello hello = from.storeNumbers().hello();
         SimNode receiver = node(to);
         network.send(from.number(), receiver.number(), message, arrived -> receiver.receive(from.id(), hello, arrived));
+    }
+
+    void probe(SimNode from, Effect.ProbePeer probe) {
+        ports.probe(from, node(probe.peer()), probe.timeoutMs());
     }
 
     /** Something that is no message of Raft's. */

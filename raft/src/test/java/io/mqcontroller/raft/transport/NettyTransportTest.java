@@ -92,6 +92,7 @@ class NettyTransportTest {
         private final Queue<Received> received = new ConcurrentLinkedQueue<>();
         private final Queue<NodeId> welcomes = new ConcurrentLinkedQueue<>();
         private final Queue<NodeId> welcomesAfterLoss = new ConcurrentLinkedQueue<>();
+        private final Queue<NodeId> gone = new ConcurrentLinkedQueue<>();
         private final Queue<Refusal> refusals = new ConcurrentLinkedQueue<>();
 
         End(String cluster, NodeId self, NodeId peer, int peerPort) {
@@ -154,6 +155,24 @@ class NettyTransportTest {
         public void onRefused(NodeId peer, Refusal refusal) {
             refusals.add(refusal);
         }
+
+        @Override
+        public void onGone(NodeId peer) {
+            gone.add(peer);
+        }
+    }
+
+    @Test
+    void aProbeFindsThatAConnectedPeerAcceptsNoConnections() throws Exception {
+        End n1 = new End("c", N1, N0, freePort());
+        PeerListener listener = n1.listen(0);
+        End n0 = new End("c", N0, N1, listener.port());
+        sendUntilReceived(n0, n1);
+        listener.close();
+        await().atMost(PATIENCE).until(() -> {
+            n0.transport.probe(N1, PATIENCE.toMillis());
+            return n0.gone.contains(N1);
+        });
     }
 
     @Test

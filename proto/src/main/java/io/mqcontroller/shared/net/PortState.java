@@ -1,4 +1,4 @@
-package io.mqcontroller.agent.core;
+package io.mqcontroller.shared.net;
 
 import org.jspecify.annotations.NullMarked;
 

@@ -352,21 +352,26 @@ public final class LifecycleGroup implements AutoCloseable {
                 return store.getMinPhyOffset() == lastFile;
             });
             if (!storages.get(replica).rocksDb()) {
-                expireQueues(store, lastFile);
+                await(() -> replica + " has cleaned its queues", () -> expireQueues(store, lastFile));
             }
             model.expireUntil(lastFile);
         }
     }
 
-    /** As RocketMQ's cleaner, which only logs that it failed on a queue that was being deleted. */
-    private static void expireQueues(DefaultMessageStore store, long logBegin) {
+    /**
+     * Makes one pass of RocketMQ's cleaner. That fails on a queue that is being deleted, and on a batch queue whose file another thread
+     * holds. The file is then unreadable until a later pass has deleted it.
+     */
+    private static boolean expireQueues(DefaultMessageStore store, long logBegin) {
         try {
             store.getConsumeQueueTable()
                     .values()
                     .forEach(topic -> topic.values().forEach(queue -> queue.deleteExpiredFile(logBegin)));
+            return true;
         } catch (RuntimeException e) {
             System.out.println(
                     "the queues of " + store.getMessageStoreConfig().getStorePathRootDir() + " were not cleaned: " + e);
+            return false;
         }
     }
 

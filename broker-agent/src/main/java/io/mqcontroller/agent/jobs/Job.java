@@ -3,6 +3,7 @@ package io.mqcontroller.agent.jobs;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -13,10 +14,15 @@ import org.jspecify.annotations.Nullable;
  * Repeats one piece of work in the lane of its kind, one round at a time. It holds no thread between rounds. Each round sees what the
  * previous one wrote, so state that only rounds use needs no lock. The methods are for any thread, and only {@link #endAndWait} blocks.
  *
+ * <p>A pause of 100 ms or more ends at a {@linkplain Scheduler#TICK_MS tick}, so that the jobs of an idle broker share their wake-ups. A
+ * {@link #wake} waits for no tick, and for no other job.
+ *
  * <p>All jobs have one rule for failures: whatever a round throws is {@linkplain FailureLog logged}, and the round is repeated within the
  * kind's period. Errors count too, because a truncated mapped file and a lack of threads both throw one.
  */
 public final class Job {
+    private static final long MIN_SHARED_PAUSE_MS = 100;
+
     private final JobKind kind;
     private final FailureLog failures;
     private final String part;
@@ -110,7 +116,7 @@ public final class Job {
             pauseFor(firstPauseMs);
         }
         if (firstPauseMs == 0) {
-            endPause(1);
+            endPause(1, kind);
         }
         return this;
     }
@@ -122,7 +128,7 @@ public final class Job {
             woken = true;
             current = pauses;
         }
-        endPause(current);
+        endPause(current, kind);
     }
 
     public void wakeAfter(long delayMs) {
@@ -156,11 +162,14 @@ public final class Job {
         running = false;
         if (!ended) {
             long number = ++pauses;
-            pause = Scheduler.schedule(woken ? 0 : pauseMs, () -> endPause(number));
+            pause = woken || pauseMs < MIN_SHARED_PAUSE_MS
+                    ? Scheduler.schedule(woken ? 0 : pauseMs, () -> endPause(number, kind))
+                    : Scheduler.scheduleAtTick(
+                            pauseMs, () -> kind.executeInTurn(() -> endPause(number, Runnable::run)));
         }
     }
 
-    private void endPause(long number) {
+    private void endPause(long number, Executor thread) {
         AsyncRound work;
         synchronized (this) {
             if (pause == null || number != pauses || round == null) {
@@ -172,7 +181,7 @@ public final class Job {
             woken = false;
             work = round;
         }
-        kind.execute(() -> run(work));
+        thread.execute(() -> run(work));
     }
 
     private void run(AsyncRound work) {

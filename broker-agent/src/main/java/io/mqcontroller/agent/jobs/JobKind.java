@@ -164,6 +164,11 @@ public enum JobKind implements Executor {
         return task -> executeAfter(delayMs, task);
     }
 
+    /** See {@link Lane#runInTurn}. */
+    void executeInTurn(Runnable round) {
+        lane.runInTurn(threadName, () -> runLogged(round));
+    }
+
     void runLogged(Runnable task) {
         try {
             task.run();

@@ -1,11 +1,15 @@
 package io.mqcontroller.agent.jobs;
 
 import java.util.Locale;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Groups work by what it may wait for, and owns the threads for it. A lane that may block adds a thread whenever all of its own are busy, so
@@ -32,6 +36,10 @@ public enum Lane {
     @SuppressWarnings("ImmutableEnumChecker") // Threads belong to the process.
     private final ThreadPoolExecutor threads;
 
+    /** The rounds that the timer has found due at its present tick; null between ticks. For the timer's thread. */
+    @SuppressWarnings("ImmutableEnumChecker")
+    private @Nullable Queue<Runnable> due;
+
     Lane(int kept, boolean blocks) {
         threads = new ThreadPoolExecutor(
                 kept,
@@ -50,6 +58,36 @@ public enum Lane {
             threads.execute(() -> runAs(threadName, task));
         } catch (RejectedExecutionException | OutOfMemoryError noThread) {
             Scheduler.schedule(NO_THREAD_RETRY_MS, () -> run(threadName, task));
+        }
+    }
+
+    /**
+     * Runs the rounds of one tick on one thread, because waking a thread costs more than most rounds. Each round that has not begun by the
+     * next tick gets a thread of its own. For the timer's thread.
+     *
+     * @param round must not throw
+     */
+    void runInTurn(String threadName, Runnable round) {
+        if (due == null) {
+            Queue<Runnable> rounds = new ConcurrentLinkedQueue<>();
+            due = rounds;
+            // Follows the timer's other tasks of this tick.
+            Scheduler.schedule(0, () -> begin(rounds));
+        }
+        due.add(() -> runAs(threadName, round));
+    }
+
+    private void begin(Queue<Runnable> rounds) {
+        due = null;
+        if (rounds.size() > 1) {
+            Scheduler.scheduleAtTick(1, () -> drain(rounds, late -> run(idleName, late)));
+        }
+        run(idleName, () -> drain(rounds, Runnable::run));
+    }
+
+    private static void drain(Queue<Runnable> rounds, Consumer<Runnable> runner) {
+        for (Runnable round = rounds.poll(); round != null; round = rounds.poll()) {
+            runner.accept(round);
         }
     }
 

@@ -9,8 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -94,6 +96,38 @@ class JobTest {
             kind.executeAfter(1, () -> thread.complete(Thread.currentThread().getName()));
             assertTrue(thread.get(1, TimeUnit.MINUTES).startsWith("mqagent-"));
         }
+    }
+
+    @Test
+    void stalledRoundsHoldUpNoOtherRoundOfTheirTick() {
+        int stalled = 20;
+        for (int i = 0; i < stalled; i++) {
+            scope.add(JobKind.PROBE_STORE).repeatAfter(100, () -> {
+                rounds.incrementAndGet();
+                disk.await();
+            });
+        }
+
+        await().atMost(1, TimeUnit.MINUTES).until(() -> rounds.get() == stalled);
+    }
+
+    @Test
+    void theRoundsOfATickShareAThread() {
+        // A starved machine may reach the next tick first.
+        await().atMost(1, TimeUnit.MINUTES).until(() -> {
+            Set<Thread> threads = ConcurrentHashMap.newKeySet();
+            CountDownLatch done = new CountDownLatch(10);
+            for (int i = 0; i < 10; i++) {
+                scope.add(JobKind.PROBE_STORE).startAfter(100, () -> {
+                    threads.add(Thread.currentThread());
+                    done.countDown();
+                    Wait.pause(1);
+                    return NEVER_MS;
+                });
+            }
+            done.await();
+            return threads.size() == 1;
+        });
     }
 
     @Test

@@ -28,10 +28,13 @@ public final class TableFeed {
     /** Bounds the wait of a consumer that needs a change to be replicated. */
     public static final long CONFIRM_WITHIN_MS = 4_000;
 
-    private static final long POLL_MS = 1_000;
-    private static final long CHECK_PERIOD_MS = 250;
+    /** With the longest pause between checks, well below the slave's timeout. Each slave keeps a request open for each table. */
+    private static final long POLL_MS = 2_000;
 
-    /** The pause between periodic checks is at least this many times as long as a check, up to a poll. */
+    private static final long CHECK_PERIOD_MS = 250;
+    private static final long MAX_CHECK_PERIOD_MS = 1_000;
+
+    /** The pause between periodic checks is at least this many times as long as a check, up to the maximum. */
     private static final int REST = 50;
 
     /** After the first slave, the others have this long to give entries back. */
@@ -224,7 +227,7 @@ public final class TableFeed {
         long revision = replica.number();
         slaves.tell(ledger -> ledger.onTableChecked(ledgerTerm, name(), revision));
         long nowMs = slaves.nowMs();
-        checkDueMs = nowMs + Math.max(CHECK_PERIOD_MS, Math.min(POLL_MS, REST * (nowMs - beganMs)));
+        checkDueMs = nowMs + Math.max(CHECK_PERIOD_MS, Math.min(MAX_CHECK_PERIOD_MS, REST * (nowMs - beganMs)));
     }
 
     private void record(String key) {

@@ -4,10 +4,13 @@ import static io.mqcontroller.agent.replication.StoreReplica.within;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.jobs.Activity;
 import io.mqcontroller.agent.replication.StoreReplica;
+import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.services.BrokerScenario;
 import io.mqcontroller.agent.services.progress.ProgressSync;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.rocketmq.common.message.MessageExtBrokerInner;
 import org.apache.rocketmq.common.topic.TopicValidator;
 import org.jspecify.annotations.NullMarked;
@@ -47,6 +50,29 @@ class DelayLevelsTest extends BrokerScenario {
             assertEquals(10_001, levels.computeDeliverTimestamp(LEVEL_OF_10_S, 1));
 
             passedMs = 19_000;
+
+            within("it is delivered").until(() -> store.findConsumeQueue("t", 0).getMaxOffsetInQueue() == 1);
+        } finally {
+            levels.shutdown();
+        }
+    }
+
+    @Test
+    void anEmptyLevelRestsUntilItsMessageComes() throws ReflectiveOperationException {
+        addMetrics();
+        DelayLevels levels =
+                new DelayLevels(broker, new ProgressSync(store), System::currentTimeMillis, Clock::monotonicMs);
+        ThreadGroup group = new ThreadGroup("levels");
+        Thread.ofPlatform().group(group).start(levels::start);
+        try {
+            within("each level rests")
+                    .until(() -> Thread.getAllStackTraces().keySet().stream()
+                                    .filter(thread -> group.equals(thread.getThreadGroup())
+                                            && LockSupport.getBlocker(thread) instanceof Activity)
+                                    .count()
+                            == 18);
+
+            append(TopicValidator.RMQ_SYS_SCHEDULE_TOPIC, Map.of("REAL_TOPIC", "t", "REAL_QID", "0", "DELAY", "1"));
 
             within("it is delivered").until(() -> store.findConsumeQueue("t", 0).getMaxOffsetInQueue() == 1);
         } finally {

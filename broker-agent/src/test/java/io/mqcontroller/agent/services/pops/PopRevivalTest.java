@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.jobs.Activity;
 import io.mqcontroller.agent.replication.StoreReplica;
 import io.mqcontroller.agent.services.BrokerScenario;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.rocketmq.broker.processor.PopMessageProcessor;
 import org.apache.rocketmq.common.PopAckConstants;
 import org.apache.rocketmq.common.message.MessageConst;
@@ -99,6 +101,22 @@ class PopRevivalTest extends BrokerScenario {
         assertEquals(INVISIBLE_MS - PopAckConstants.ackTimeInterval, misdated.getDelayTimeMs());
         assertEquals(INVISIBLE_MS, acknowledgement.getDelayTimeMs());
         assertNull(correct.getProperty(MessageConst.PROPERTY_TIMER_DELAY_MS));
+    }
+
+    @Test
+    void aMasterRestsUntilItsQueueHasARecord() {
+        PopRevival revival = new PopRevival(broker, 0, System::currentTimeMillis);
+        revival.setShouldRunPopRevive(true);
+        Thread thread = Thread.ofPlatform().daemon().start(() -> {
+            // RocketMQ pauses twice between two rounds.
+            revival.waitForRunning(HOUR_MS);
+            revival.waitForRunning(HOUR_MS);
+        });
+        StoreReplica.within("it rests").until(() -> LockSupport.getBlocker(thread) instanceof Activity);
+
+        assertTrue(store.putMessage(checkpoint(nowMs - INVISIBLE_MS)).isOk());
+
+        StoreReplica.within("it reads without a further pause").until(() -> !thread.isAlive());
     }
 
     private MessageExtBrokerInner checkpoint(long popMs) {

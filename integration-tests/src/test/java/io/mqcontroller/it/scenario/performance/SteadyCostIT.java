@@ -17,8 +17,14 @@ import io.mqcontroller.it.remoting.RemotingClient;
 import io.mqcontroller.it.remoting.RemotingFrame;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -38,10 +44,15 @@ class SteadyCostIT extends ClusterScenario {
     private static final long SLAVES_BYTES_PER_SEND = 7_600;
     private static final long REQUESTS_PER_IDLE_SECOND = 19;
 
+    /** An unmodified broker has about 2,000. */
+    private static final long WAKE_UPS_PER_IDLE_SECOND = 500;
+
     private static final int SENDS = 20_000;
     private static final int IN_FLIGHT = 50;
     private static final int IDLE_SECONDS = 7;
     private static final Pattern COUNT = Pattern.compile("[{ ]\\d+:(\\d+)[,}]");
+    private static final Pattern WAKE_UPS = Pattern.compile("\\nvoluntary_ctxt_switches:\\s+(\\d+)");
+    private static final Duration WAKE_UP_INTERVAL = Duration.ofSeconds(3);
 
     SteadyCostIT() {
         super(TestCluster.of("steady-cost")
@@ -98,6 +109,46 @@ class SteadyCostIT extends ClusterScenario {
 
         long median = seconds.stream().skip(before).sorted().toList().get(IDLE_SECONDS / 2);
         assertAtMost(REQUESTS_PER_IDLE_SECOND, median, "requests per idle second");
+    }
+
+    /** A busy machine only lowers the count. The start's work may still raise it, so the test waits for one quiet interval. */
+    @Test
+    void anIdleBrokerWakesRarely() {
+        for (Broker broker : cluster.brokers()) {
+            long wakeUps = cluster.await(
+                    "an idle broker has at most " + WAKE_UPS_PER_IDLE_SECOND + " wake-ups a second",
+                    120,
+                    () -> wakeUpsPerSecond(broker),
+                    measured -> measured <= WAKE_UPS_PER_IDLE_SECOND);
+            assertAtMost(WAKE_UPS_PER_IDLE_SECOND, wakeUps, "wake-ups per idle second");
+        }
+    }
+
+    private static long wakeUpsPerSecond(Broker broker) throws IOException, InterruptedException {
+        long beganNanos = System.nanoTime();
+        Map<Path, Long> before = wakeUpsByThread(broker);
+        Thread.sleep(WAKE_UP_INTERVAL);
+        long wakeUps = wakeUpsByThread(broker).entrySet().stream()
+                .mapToLong(thread -> thread.getValue() - before.getOrDefault(thread.getKey(), 0L))
+                .sum();
+        return wakeUps * TimeUnit.SECONDS.toNanos(1) / (System.nanoTime() - beganNanos);
+    }
+
+    private static Map<Path, Long> wakeUpsByThread(Broker broker) throws IOException {
+        Map<Path, Long> counts = new HashMap<>();
+        try (DirectoryStream<Path> threads = Files.newDirectoryStream(
+                Path.of("/proc", Long.toString(broker.process().pid()), "task"))) {
+            for (Path thread : threads) {
+                try {
+                    WAKE_UPS.matcher(Files.readString(thread.resolve("status")))
+                            .results()
+                            .forEach(count -> counts.put(thread, Long.parseLong(count.group(1))));
+                } catch (IOException ended) {
+                    counts.remove(thread);
+                }
+            }
+        }
+        return counts;
     }
 
     /** A broker does that once, some seconds after its start, and allocates as much for it as for 5,000 sends. */

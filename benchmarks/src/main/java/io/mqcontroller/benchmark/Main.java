@@ -9,6 +9,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -27,6 +28,7 @@ public final class Main implements Callable<Integer> {
     private static final int WARM_UP_TURNS = 2;
 
     private final Measurements measurements = new Measurements();
+    private final Map<ControllerKind, Target> targets = new EnumMap<>(ControllerKind.class);
     private final Map<ControllerKind, Running> running = new EnumMap<>(ControllerKind.class);
     private final Map<ControllerKind, String> failures = new EnumMap<>(ControllerKind.class);
 
@@ -162,22 +164,25 @@ public final class Main implements Callable<Integer> {
     }
 
     private void measureSideBySide() {
+        inTurn(kinds, kind -> targets.put(kind, Target.start(kind, configuration)));
+        // Only now, because the start of one kind can starve another into electing a new leader.
         inTurn(kinds, kind -> {
-            Target target = Target.start(kind, configuration);
+            Target target = targets.get(kind);
+            target.awaitReady();
             BrokerCalls calls = new BrokerCalls(target.leader());
-            running.put(kind, new Running(target, calls, new ControllerLoad(target, calls, measurements, seconds)));
+            running.put(kind, new Running(calls, new ControllerLoad(target, calls, measurements, seconds)));
         });
         if (phases.contains(Phase.LOAD)) {
             inTurn(kinds, kind -> running.get(kind).load().registerOwned());
             loads.forEach(this::alternate);
         }
         inTurn(kinds, kind -> {
-            Running one = running.get(kind);
+            BrokerCalls calls = running.get(kind).calls();
             if (phases.contains(Phase.FAILOVER)) {
-                MassFailover.measure(one.target(), one.calls(), measurements);
+                MassFailover.measure(targets.get(kind), calls, measurements);
             }
             if (phases.contains(Phase.RESTART)) {
-                Restart.measure(one.target(), one.calls(), measurements);
+                Restart.measure(targets.get(kind), calls, measurements);
             }
             stop(kind);
         });
@@ -212,16 +217,13 @@ public final class Main implements Callable<Integer> {
     }
 
     private void stop(ControllerKind kind) {
-        Running stopped = running.remove(kind);
-        if (stopped != null) {
-            stopped.calls().close();
-            stopped.target().close();
-        }
+        Optional.ofNullable(running.remove(kind)).map(Running::calls).ifPresent(BrokerCalls::close);
+        Optional.ofNullable(targets.remove(kind)).ifPresent(Target::close);
     }
 
     private interface Step {
         void run(ControllerKind kind) throws Exception;
     }
 
-    private record Running(Target target, BrokerCalls calls, ControllerLoad load) {}
+    private record Running(BrokerCalls calls, ControllerLoad load) {}
 }

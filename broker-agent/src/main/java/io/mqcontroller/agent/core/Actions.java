@@ -5,11 +5,12 @@ import java.util.List;
 
 /**
  * Collects the actions of one step. Those that take the write permit away go before all others, whenever in the step
- * they were added.
+ * they were added. Notes go last, because a log can block while a pause waits for the other actions.
  */
 final class Actions {
     private final List<AgentAction> restrictions = new ArrayList<>();
     private final List<AgentAction> others = new ArrayList<>();
+    private final List<AgentAction> notes = new ArrayList<>();
 
     void add(AgentAction action) {
         others.add(action);
@@ -20,13 +21,15 @@ final class Actions {
     }
 
     void note(AgentAction.Note.Kind kind, String text) {
-        others.add(new AgentAction.Note(kind, text));
+        notes.add(new AgentAction.Note(kind, text));
     }
 
     List<AgentAction> take() {
-        List<AgentAction> taken = new ArrayList<>(restrictions.size() + others.size());
+        List<AgentAction> taken = new ArrayList<>(restrictions.size() + others.size() + notes.size());
         taken.addAll(restrictions);
         taken.addAll(others);
+        taken.addAll(notes);
+        notes.clear();
         restrictions.clear();
         others.clear();
         return taken;

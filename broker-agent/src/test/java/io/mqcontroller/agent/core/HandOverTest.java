@@ -58,6 +58,7 @@ class HandOverTest {
         agent.slaves = List.of(slave(2, 100), slave(3, 95));
         agent.pass(10).is(AgentState.FENCED);
         assertTrue(agent.indexOf(AgentAction.Fence.class) < agent.indexOf(AgentAction.Ask.class));
+        assertTrue(agent.indexOf(AgentAction.Ask.class) < agent.indexOf(AgentAction.Note.class), "no log delays it");
         ControllerRequest.Heartbeat heartbeat = agent.request(ControllerRequest.Heartbeat.class);
         assertTrue(heartbeat.resigns());
         assertEquals(5, heartbeat.roleEpoch());

@@ -76,6 +76,9 @@ public final class ControllerCodec {
     private final Supplier<ReplicaDescription> descriptions;
 
     ControllerCodec(AgentConfig config, Supplier<ReplicaDescription> descriptions) {
+        // The first map makes protobuf build its descriptors. In the first heartbeat of a busy broker, that outlasts
+        // the leader's timeout.
+        var _ = DurabilitySettings.newBuilder().putClientSettings("", "").build();
         AgentSettings settings = config.settings();
         clientFailover = clientFailover(config);
         this.descriptions = descriptions;

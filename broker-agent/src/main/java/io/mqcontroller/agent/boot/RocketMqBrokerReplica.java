@@ -204,11 +204,13 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     @Override
     public void becomeSlave(SlaveRole role) throws Exception {
         forwarding.admission().onDemotion();
-        if (roles.leading() != null) {
+        boolean wasMaster = roles.leading() != null;
+        if (wasMaster) {
             forwarding.onDemotion();
         }
         roles.becomeSlave(role);
-        forwarding.onRoleChange();
+        // An earlier master has opened no connections in advance, and most of its clients have left.
+        forwarding.onRoleChange(wasMaster ? 0 : role.compareAfterMs());
     }
 
     /** A promotion waits for the dispatcher, and for a rebuild of queues. */

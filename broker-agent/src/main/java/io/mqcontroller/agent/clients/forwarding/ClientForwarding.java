@@ -223,7 +223,7 @@ public final class ClientForwarding {
         beginSwitchover();
         sweeper.offerAfter(SLOW_SWITCH_MS, () -> {
             if (!hasPermit.getAsBoolean() && broker.followedMaster().isEmpty()) {
-                sessions.copyAll();
+                sessions.copyAll(0);
                 sweep();
             }
         });
@@ -231,8 +231,13 @@ public final class ClientForwarding {
 
     /** To be called when this broker has another role or master. Does not wait. */
     public void onRoleChange() {
+        onRoleChange(0);
+    }
+
+    /** @param connectAfterMs how long the clients' connections to the new master leave its CPU to the first writes */
+    public void onRoleChange(long connectAfterMs) {
         if (isFormerMaster() && (stopping || broker.followedMaster().isPresent())) {
-            sessions.copyAll();
+            sessions.copyAll(connectAfterMs);
         }
         SWEEP_DELAYS_MS.forEach(delayMs -> sweeper.offerAfter(delayMs, this::sweep));
     }

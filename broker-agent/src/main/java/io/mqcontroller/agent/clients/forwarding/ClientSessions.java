@@ -77,8 +77,10 @@ public final class ClientSessions {
     /**
      * Each copy opens a connection, so only a few run at a time. Thousands would delay the promotion and the sends. The members of a
      * consumer group follow each other, so that the master has an incomplete list of them only briefly. Producers come last.
+     *
+     * @param afterMs how long the copies wait, and the clients' polls with them
      */
-    void copyAll() {
+    void copyAll(long afterMs) {
         heartbeats.values().stream()
                 .sorted(Comparator.comparing(Heartbeat::group).reversed())
                 .map(heartbeat -> heartbeat.client().channel())
@@ -87,7 +89,11 @@ public final class ClientSessions {
                         order.add(channel);
                     }
                 });
-        copyMore();
+        if (afterMs == 0) {
+            copyMore();
+        } else {
+            JobKind.CLIENT_TIMER.after(afterMs).execute(this::copyMore);
+        }
     }
 
     /**

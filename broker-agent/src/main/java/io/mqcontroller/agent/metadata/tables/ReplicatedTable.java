@@ -19,6 +19,8 @@ public final class ReplicatedTable {
 
     /** A promotion ends this pause. */
     private static final long SLAVE_PAUSE_MS = 60_000;
+    /** The first step reads the whole table, which a promotion does not need. A request or a change starts it sooner. */
+    private static final long FIRST_STEP_MS = 250;
 
     private final TableReplica replica;
     private final TableFeed.Context context;
@@ -72,7 +74,7 @@ public final class ReplicatedTable {
         feed.ifPresent(TableFeed::end);
         feed = master ? Optional.of(new TableFeed(replica, context, job::wake)) : Optional.empty();
         if (master) {
-            job.wake();
+            job.wakeAfter(FIRST_STEP_MS);
         }
     }
 

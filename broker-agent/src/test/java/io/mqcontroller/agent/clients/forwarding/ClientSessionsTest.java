@@ -2,10 +2,12 @@ package io.mqcontroller.agent.clients.forwarding;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.mqcontroller.agent.clients.admission.RoutingFixture;
+import io.netty.channel.ChannelHandlerContext;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +34,21 @@ class ClientSessionsTest extends RoutingFixture {
             assertArrayEquals(
                     heartbeat(group, true).getBody(), next(forwarded).request().getBody());
         }
+    }
+
+    @Test
+    void aCopyAndItsPollsWaitForTheFirstWrites() throws Exception {
+        ChannelHandlerContext consumer = newClient();
+        arrive(consumer, heartbeat("g", true));
+        next(responses);
+        forwarding.beginSwitchover();
+        follow(true);
+
+        forwarding.onRoleChange(600_000);
+        assertFalse(forwarding.sessions().turnOf(consumer.channel()).isDone());
+
+        forwarding.onRoleChange(1);
+        assertEquals(RequestCode.HEART_BEAT, next(forwarded).request().getCode());
     }
 
     @Test

@@ -27,6 +27,7 @@ final class Heart implements AutoCloseable {
     Path share() throws IOException {
         Path file = Pulse.newFile();
         Pulse next = Pulse.open(file);
+        next.nameBroker(ProcessHandle.current().pid());
         next.revoke(revokedEpoch());
         next.beat(Pulse.RESTING);
         pulse = next;

@@ -30,7 +30,8 @@ public final class Pulse {
             MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.nativeOrder());
     private static final int BEAT_AT = 0;
     private static final int REVOKED_AT = Long.BYTES;
-    private static final int TUNNELS_AT = 2 * Long.BYTES;
+    private static final int BROKER_AT = 2 * Long.BYTES;
+    private static final int TUNNELS_AT = 3 * Long.BYTES;
     private static final int CALLS_AT = TUNNELS_AT + TUNNELS * Long.BYTES;
     private static final int SIZE = CALLS_AT + OpenCalls.BYTES;
 
@@ -60,6 +61,14 @@ public final class Pulse {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             return new Pulse(channel.map(FileChannel.MapMode.READ_WRITE, 0, SIZE));
         }
+    }
+
+    void nameBroker(long pid) {
+        NUMBERS.setVolatile(memory, BROKER_AT, pid);
+    }
+
+    boolean isOfBroker(long pid) {
+        return (long) NUMBERS.getVolatile(memory, BROKER_AT) == pid;
     }
 
     /** @param nowMs on the machine's monotonic clock, which both processes share */

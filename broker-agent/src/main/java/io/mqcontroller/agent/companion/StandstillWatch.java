@@ -56,6 +56,11 @@ public final class StandstillWatch implements Runnable {
     /** Until it is interrupted. */
     @Override
     public void run() {
+        // A broker that exits before its companion has started leaves that to another parent, which must never be
+        // killed.
+        if (!pulse.isOfBroker(broker.pid())) {
+            return;
+        }
         long handledBeatMs = Pulse.RESTING;
         try {
             while (true) {

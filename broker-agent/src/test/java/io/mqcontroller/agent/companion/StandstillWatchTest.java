@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +49,7 @@ class StandstillWatchTest {
         Path file = Pulse.newFile();
         pulse = Pulse.open(file);
         Files.delete(file);
+        pulse.nameBroker(broker.pid());
         will = new LastWill(
                 "c",
                 "broker-a",
@@ -112,6 +114,7 @@ class StandstillWatchTest {
             polls.incrementAndGet();
             return will;
         };
+        pulse.nameBroker(1);
         watch = new Thread(new StandstillWatch(pulse, processOne, countedWill, links, replaced::add, logged::add));
         controller.record(2, EPOCH + 1, List.of(1L, 2L));
         watch.start();
@@ -125,6 +128,17 @@ class StandstillWatchTest {
 
         assertEquals(lines, logged.size(), logged.toString());
         assertEquals(AgentConfig.UNKILLABLE, logged.get(lines - 1));
+    }
+
+    @Test
+    void aParentThatIsNotTheBrokerIsLeftAlone() throws InterruptedException {
+        pulse.nameBroker(ProcessHandle.current().pid());
+        controller.record(2, EPOCH + 1, List.of(1L, 2L));
+
+        watch.start();
+
+        assertTrue(watch.join(Duration.ofMinutes(1)));
+        assertTrue(broker.isAlive());
     }
 
     @Test

@@ -14,11 +14,18 @@ final class PeerLink {
     /** Bounds how late a slave notices that its master is back, while changes there wait for that slave. */
     static final long MAX_PAUSE_MS = 1_000;
 
+    /**
+     * A connection that breaks usually means that the replica has exited, and this covers the failover. Its companion cannot recognise an
+     * agent inside TLS, so it would forward a new connection to the successor, whose handshakes delay those of the clients.
+     */
+    static final long BROKEN_PAUSE_MS = 300;
+
     /** The pause is this fraction of the outage so far, so that a short one is hardly prolonged. */
     private static final int OUTAGE_PER_PAUSE = 4;
 
     private final long deadAfterMs;
     private @Nullable Outage outage;
+    private boolean connected;
 
     /** Calls from before this time say nothing about the present connection. */
     private long provenMs = Long.MIN_VALUE;
@@ -38,13 +45,17 @@ final class PeerLink {
 
     synchronized void onResponse(long nowMs) {
         outage = null;
+        connected = true;
         beginAgain(nowMs);
     }
 
     synchronized void onFailedConnection(UnreachableException cause, long sentMs, long nowMs) {
         // If no caller has tried for a while, the replica may have been up meanwhile.
         long sinceMs = outage == null || sentMs - outage.nextAttemptMs() > MAX_PAUSE_MS ? nowMs : outage.sinceMs();
-        outage = new Outage(sinceMs, nowMs + Math.min(MAX_PAUSE_MS, (nowMs - sinceMs) / OUTAGE_PER_PAUSE), cause);
+        long pauseMs = connected ? BROKEN_PAUSE_MS : Math.min(MAX_PAUSE_MS, (nowMs - sinceMs) / OUTAGE_PER_PAUSE);
+        // All calls on a connection fail together, and the later ones must not shorten the pause.
+        outage = new Outage(sinceMs, Math.max(nowMs + pauseMs, outage == null ? nowMs : outage.nextAttemptMs()), cause);
+        connected = false;
         beginAgain(nowMs);
     }
 
@@ -53,6 +64,7 @@ final class PeerLink {
         silentSinceMs = Math.min(silentSinceMs, Math.max(sentMs, provenMs));
         boolean dead = nowMs - silentSinceMs >= deadAfterMs;
         if (dead) {
+            connected = false;
             beginAgain(nowMs);
         }
         return dead;

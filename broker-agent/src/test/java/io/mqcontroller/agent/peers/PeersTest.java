@@ -89,6 +89,18 @@ class PeersTest {
     }
 
     @Test
+    void aBrokenConnectionIsNotOpenedAgainDuringTheFailover() {
+        PeerLink link = new PeerLink(PeerLink.DEAD_AFTER_MS);
+        link.onResponse(900);
+
+        link.onFailedConnection(refused, 900, 1_000);
+        link.onFailedConnection(refused, 950, 1_001);
+
+        assertTrue(link.outage(999 + PeerLink.BROKEN_PAUSE_MS).isPresent());
+        assertTrue(link.outage(1_000 + PeerLink.BROKEN_PAUSE_MS).isEmpty());
+    }
+
+    @Test
     void aLongOutageGetsOneAttemptASecondAndAShortOneIsHardlyProlonged() {
         PeerLink link = new PeerLink(PeerLink.DEAD_AFTER_MS);
         List<Long> attempts = new ArrayList<>();

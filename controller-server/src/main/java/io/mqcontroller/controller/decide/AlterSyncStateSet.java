@@ -73,8 +73,23 @@ public final class AlterSyncStateSet {
     }
 
     private static Decision<Altered> decideContent(BrokerGroup group, Request request, LivenessView live) {
-        SortedSet<BrokerId> strangers = new TreeSet<>(request.newSet());
-        strangers.removeAll(group.replicas().keySet());
+        SortedSet<BrokerId> strangers = new TreeSet<>();
+        SortedSet<BrokerId> learners = new TreeSet<>();
+        SortedSet<BrokerId> silent = new TreeSet<>();
+        SortedSet<BrokerId> barred = new TreeSet<>();
+        for (BrokerId id : request.newSet()) {
+            if (!group.has(id)) {
+                strangers.add(id);
+            } else if (!group.syncStateSet().contains(id)) {
+                if (live.of(id).fitness() == Fitness.LEARNER) {
+                    learners.add(id);
+                } else if (!live.isAlive(id) || !hasSpoken(group, id, live)) {
+                    silent.add(id);
+                } else if (request.barred().containsKey(id)) {
+                    barred.add(id);
+                }
+            }
+        }
         if (!strangers.isEmpty()) {
             return Decision.refused(
                     Refusal.UNKNOWN_REPLICA,
@@ -86,20 +101,13 @@ public final class AlterSyncStateSet {
                     "SyncStateSet " + SyncStateSet.describe(request.newSet()) + " of " + group.key()
                             + " lacks the master " + request.master());
         }
-        SortedSet<BrokerId> joining = new TreeSet<>(request.newSet());
-        joining.removeAll(group.syncStateSet().members());
-        SortedSet<BrokerId> learners = new TreeSet<>(joining);
-        learners.removeIf(id -> live.of(id).fitness() != Fitness.LEARNER);
         if (!learners.isEmpty()) {
             return Decision.refused(
                     Refusal.BAD_SYNC_STATE_SET,
                     "learners of " + group.key() + " only replicate data and cannot join the SyncStateSet: "
                             + SyncStateSet.describe(learners));
         }
-        SortedSet<BrokerId> silent = new TreeSet<>(joining);
-        silent.removeIf(id -> live.isAlive(id) && hasSpoken(group, id, live));
-        joining.retainAll(request.barred().keySet());
-        if (silent.isEmpty() && joining.isEmpty()) {
+        if (silent.isEmpty() && barred.isEmpty()) {
             return accepted(group, request.newSet(), false);
         }
         if (request.settles()) {
@@ -110,7 +118,7 @@ public final class AlterSyncStateSet {
                 ? Decision.refused(
                         Refusal.BAD_SYNC_STATE_SET,
                         start
-                                + joining.stream()
+                                + barred.stream()
                                         .map(id -> id + ": " + request.barred().get(id))
                                         .collect(Collectors.joining("; ")))
                 : Decision.refused(Refusal.REPLICA_NOT_ALIVE, start + EligibilityReport.lives(silent, live));

@@ -188,7 +188,11 @@ public final class DecisionLog {
     }
 
     private void noteFormats(List<MetadataRecord> records) {
-        formatInUse = records.stream().mapToInt(StorageFormat::of).reduce(formatInUse, Math::max);
+        int newest = formatInUse;
+        for (MetadataRecord record : records) {
+            newest = Math.max(newest, StorageFormat.of(record));
+        }
+        formatInUse = newest;
     }
 
     /** Adds decided records, which {@link #speculative} includes from now on. */

@@ -1,5 +1,6 @@
 package io.mqcontroller.mqctl.report;
 
+import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.regex.Pattern;
@@ -23,7 +24,7 @@ final class YamlOutput {
 
     /** Closing the generator leaves {@code out} open. */
     static JsonGenerator generator(Writer out) {
-        return FACTORY.createGenerator(ObjectWriteContext.empty(), new SeparatorsEscaped(out));
+        return FACTORY.createGenerator(ObjectWriteContext.empty(), new BufferedWriter(new SeparatorsEscaped(out)));
     }
 
     /** Jackson leaves some names unquoted that YAML 1.1 misreads, such as the merge key {@code <<}. */
@@ -46,12 +47,7 @@ final class YamlOutput {
 
         @Override
         public void write(char[] text, int offset, int length) throws IOException {
-            write(new String(text, offset, length));
-        }
-
-        @Override
-        public void write(String text) throws IOException {
-            out.write(text.replace("\u2028", "\\L").replace("\u2029", "\\P"));
+            out.write(new String(text, offset, length).replace("\u2028", "\\L").replace("\u2029", "\\P"));
         }
 
         @Override

@@ -30,6 +30,9 @@ import org.awaitility.Awaitility;
 /** Times the interfaces that operators call: {@code mqctl}, the console's API, {@code /metrics} and {@code mqadmin}. */
 final class Interfaces {
     private static final List<Integer> GROUPS = List.of(1, 10_000);
+    /** Keeps the replicas and their connections alive, without a load beside the timed calls. */
+    private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(45);
+
     private static final List<String> MQCTL = List.of(
             "status",
             "status -o json",
@@ -79,7 +82,14 @@ final class Interfaces {
                         groups - registered.get(),
                         caller -> register(calls, caller, "g-" + registered.incrementAndGet()));
                 String column = String.format(Locale.ROOT, "groups: %,d", registered.get());
+                long heardNanos = System.nanoTime();
                 for (String command : MQCTL) {
+                    if (System.nanoTime() - heardNanos > HEARTBEAT_INTERVAL.toNanos()) {
+                        AtomicInteger next = new AtomicInteger();
+                        Callers.run(
+                                target, 64, 120, groups, caller -> beat(calls, caller, "g-" + next.incrementAndGet()));
+                        heardNanos = System.nanoTime();
+                    }
                     time("mqctl " + command, column, () -> mqctl(leader, cache, command));
                 }
                 for (String page : PAGES) {
@@ -167,6 +177,13 @@ final class Interfaces {
         }
         BrokerCalls.GroupState state = calls.state(caller, group);
         calls.alter(caller, group, state.masterEpoch(), Set.of(1L, 2L, 3L), state.setEpoch());
+    }
+
+    private static void beat(BrokerCalls calls, int caller, String group) throws Exception {
+        for (long id = 1; id <= 3; id++) {
+            calls.heartbeat(caller, group, id);
+        }
+        calls.barrier(caller);
     }
 
     private static boolean hasArchive(Path cache) throws IOException {

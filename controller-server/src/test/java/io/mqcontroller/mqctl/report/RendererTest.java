@@ -3,7 +3,10 @@ package io.mqcontroller.mqctl.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.wire.json.Fields;
+import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -35,6 +38,21 @@ class RendererTest {
                     List.of("out/ca"),
                     new Yaml().<Map<String, Object>>load(text).get("folders"));
         }
+    }
+
+    @Test
+    void aLongListIsConvertedOnlyWhileItIsWritten() {
+        StringWriter out = new StringWriter();
+        List<Integer> writtenBefore = new ArrayList<>();
+        Report report = new Report("Sample").field("groups", Fields.lazily(List.of(1, 2), _ -> {
+            writtenBefore.add(out.getBuffer().length());
+            return "x".repeat(100_000);
+        }));
+        new Renderer(Format.table, false).write(report, out);
+        assertEquals(List.of(), writtenBefore);
+
+        new Renderer(Format.json, false).write(report, out);
+        assertTrue(writtenBefore.getLast() > writtenBefore.getFirst());
     }
 
     @Test

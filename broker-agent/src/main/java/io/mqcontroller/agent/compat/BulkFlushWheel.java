@@ -32,6 +32,11 @@ public final class BulkFlushWheel extends TimerWheel {
 
     private final AtomicLong changes = new AtomicLong();
 
+    /** No slot is for a later tick, once {@link #searched} is set. */
+    private final AtomicLong lastTick = new AtomicLong();
+
+    private volatile boolean searched;
+
     BulkFlushWheel(String path, int slotsTotal, int precisionMs) throws IOException {
         super(path, slotsTotal, precisionMs);
     }
@@ -52,13 +57,22 @@ public final class BulkFlushWheel extends TimerWheel {
         }
     }
 
-    /** Each broker logs this count every 10 s. RocketMQ's loop takes up to half a second without the optimizing compiler. */
+    /** Each broker logs this count every 10 s. RocketMQ reads the whole wheel for it, however little is scheduled. */
     @Override
     public long getAllNum(long timeStartMs) {
+        if (!searched) {
+            long last = 0;
+            for (int at = 0; at < slots.capacity(); at += Slot.SIZE) {
+                last = Math.max(last, slots.getLong(at));
+            }
+            lastTick.accumulateAndGet(last, Math::max);
+            searched = true;
+        }
         long count = 0;
         long firstTick = timeStartMs / precisionMs;
         int at = getSlotIndex(timeStartMs) * Slot.SIZE;
-        for (int i = 0; i < slotsTotal * 2; i++) {
+        long ticks = Math.min(slotsTotal * 2L, lastTick.get() - firstTick + 1);
+        for (long i = 0; i < ticks; i++) {
             if (slots.getLong(at) == firstTick + i) {
                 count += slots.getInt(at + COUNT_OFFSET);
             }
@@ -91,6 +105,7 @@ public final class BulkFlushWheel extends TimerWheel {
     }
 
     private void onChanged(long timeMs) {
+        lastTick.accumulateAndGet(timeMs / precisionMs, Math::max);
         int at = getSlotIndex(timeMs) * Slot.SIZE;
         changedBlocks.put(at - at % BLOCK_BYTES, changes.incrementAndGet());
     }

@@ -13,7 +13,7 @@ import org.apache.rocketmq.store.config.BrokerRole;
 /**
  * Runs RocketMQ's dispatcher, which builds the queues, when it has work. All releases poll the log every millisecond instead.
  *
- * <p>A master's dispatcher is woken when a message becomes readable. While messages follow each other closely, it collects them for a
+ * <p>The dispatcher is woken when a message becomes readable. While messages follow each other closely, it collects them for a
  * millisecond. A slave that serves no consumers collects them until a batch is full, or until the end of its rest. That end also bounds
  * the delay after a missed wake-up.
  */
@@ -112,18 +112,17 @@ public final class DispatcherLoop extends Thread {
         Thread.interrupted();
     }
 
-    /** Also true while something may become readable without an announcement, so that the thread polls for it. */
+    /** Also true while the write buffer holds a message, because nothing announces its way into the log. */
     private boolean isDue() {
         long end = store.getMaxPhyOffset();
         if (store.isTransientStorePoolEnable()
                 && store.getCommitLog().getMappedFileQueue().getMaxWrotePosition() > end) {
             return true;
         }
-        long undispatched = end - store.getReputFromOffset();
-        if (store.getMessageStoreConfig().getBrokerRole() == BrokerRole.SLAVE) {
-            return undispatched >= (store.getBrokerConfig().isSlaveReadEnable() ? 1 : SLAVES_BATCH_BYTES);
-        }
-        return undispatched > 0 && (boolean) HiddenAccess.resultOf(Hidden.HAS_UNDISPATCHED, dispatcher);
+        boolean batches = store.getMessageStoreConfig().getBrokerRole() == BrokerRole.SLAVE
+                && !store.getBrokerConfig().isSlaveReadEnable();
+        return end - store.getReputFromOffset() >= (batches ? SLAVES_BATCH_BYTES : 1)
+                && (boolean) HiddenAccess.resultOf(Hidden.HAS_UNDISPATCHED, dispatcher);
     }
 
     /** The release of this lock is the only step of RocketMQ's that follows each append, in every role. */

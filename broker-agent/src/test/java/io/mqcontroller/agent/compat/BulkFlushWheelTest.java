@@ -37,6 +37,7 @@ class BulkFlushWheelTest {
                 assertEquals(wheels.get(1).getAllNum(100), wheels.get(0).getAllNum(100));
             }
         }
+        assertEquals(wheels.get(1).getAllNum(100), new BulkFlushWheel(ours.toString(), SLOTS, 1).getAllNum(100));
     }
 
     @Test

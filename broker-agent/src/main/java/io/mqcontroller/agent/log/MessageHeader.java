@@ -47,6 +47,13 @@ public final class MessageHeader {
         return isComplete() && isMessage() && bytes.getLong(OFFSET_POSITION) == offset;
     }
 
+    /** For a search, which tries each byte and runs too rarely to be compiled. Both magic codes begin with the same byte. */
+    static boolean isMessageAt(byte[] log, int index, long offset) {
+        return log[index + MessageDecoder.MESSAGE_MAGIC_CODE_POSITION]
+                        == (byte) (MessageDecoder.MESSAGE_MAGIC_CODE >>> 24)
+                && new MessageHeader(ByteBuffer.wrap(log, index, BYTES)).isMessageAt(offset);
+    }
+
     private boolean hasMagicCode(int code) {
         return bytes.limit() >= MIN_BYTES && bytes.getInt(MessageDecoder.MESSAGE_MAGIC_CODE_POSITION) == code;
     }

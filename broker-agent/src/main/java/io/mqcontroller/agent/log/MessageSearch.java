@@ -1,7 +1,6 @@
 package io.mqcontroller.agent.log;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 
 /** Searches a commit log backwards for the beginning of a message. A message has no link to the one before it. */
@@ -24,7 +23,7 @@ public final class MessageSearch {
             byte[] bytes = log.read(window, (int) (windowEnd - window) + MessageHeader.BYTES);
             int last = (int) Math.min(windowEnd - window - 1, bytes.length - MessageHeader.BYTES);
             for (int at = last; at >= 0; at--) {
-                if (new MessageHeader(ByteBuffer.wrap(bytes, at, MessageHeader.BYTES)).isMessageAt(window + at)) {
+                if (MessageHeader.isMessageAt(bytes, at, window + at)) {
                     return OptionalLong.of(window + at);
                 }
             }

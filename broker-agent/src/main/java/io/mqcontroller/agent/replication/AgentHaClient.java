@@ -86,6 +86,11 @@ public final class AgentHaClient implements HAClient, ArrivingLog.Client {
 
     private boolean wasFarBehind;
 
+    /** When the present attempt began, and when its alignment ended. Clients may wait for these steps, so the log names their times. */
+    private long attemptMs;
+
+    private long alignedMs;
+
     private record Assigned(long id, String address, String haAddress) {}
 
     AgentHaClient(
@@ -155,11 +160,12 @@ public final class AgentHaClient implements HAClient, ArrivingLog.Client {
         while (!isStopped()) {
             String failure = "the master does not lead yet, or the logs cannot be aligned";
             try {
+                attemptMs = Clock.monotonicMs();
                 truncateHalfMessage();
                 if (connectOnce()) {
-                    truncateToHandshake();
+                    long keep = agreedEnd();
                     retries.onSuccess();
-                    replicate(link.orElseThrow());
+                    replicate(link.orElseThrow(), keep);
                 }
             } catch (IOException e) {
                 failure = e.toString();
@@ -235,6 +241,7 @@ public final class AgentHaClient implements HAClient, ArrivingLog.Client {
             return false;
         }
         state = HAConnectionState.HANDSHAKE;
+        alignedMs = Clock.monotonicMs();
         ReplicaAuthenticator rules = service.authenticator();
         MessageStoreConfig config = store.getMessageStoreConfig();
         SlaveAuthentication.Accepted accepted = service.authentication()
@@ -250,26 +257,41 @@ public final class AgentHaClient implements HAClient, ArrivingLog.Client {
     }
 
     /** Aligns by epochs, as an unmodified slave does. Usually the preparation has left nothing to truncate. */
-    private void truncateToHandshake() throws ProtocolException {
+    private long agreedEnd() throws ProtocolException {
         long end = store.getMaxPhyOffset();
         Optional<Long> common = epochs.starts().isEmpty() ? Optional.of(end) : epochs.agreesUntil(end, handshake);
-        long keep = common.filter(offset -> offset >= end || store.isOffsetAligned(offset))
+        return common.filter(offset -> offset >= end || store.isOffsetAligned(offset))
                 .orElseThrow(() -> new ProtocolException("the epochs " + epochs.starts() + " and the master's "
                         + handshake.epochs() + " name no common message"));
-        preparation.saveAndTruncate(keep, OptionalLong.of(keep));
     }
 
-    private void replicate(Link connected) throws IOException {
+    private void replicate(Link connected, long keep) throws IOException {
+        long acceptedMs = Clock.monotonicMs();
+        boolean keepsAll = keep > 0 && keep >= store.getMaxPhyOffset();
+        if (!keepsAll) {
+            preparation.saveAndTruncate(keep, OptionalLong.of(keep));
+        }
         bulk = Optional.empty();
         connected.prepareForReplication();
         LogReceiver receiver = new LogReceiver(store, epochs, connected, buffer, new Rules());
-        // The report covers no message of the master's next epoch, so the master need not wait until that epoch is
-        // recorded.
         receiver.report();
+        long reportedMs = Clock.monotonicMs();
+        // The master need not wait for the next two steps. They concern only what follows the reported end.
+        if (keepsAll) {
+            // It erases what a crash may have left there.
+            preparation.saveAndTruncate(keep, OptionalLong.of(keep));
+        }
         epochs.beforeCopying(store.getMaxPhyOffset(), handshake.epochs());
         lastReadMs = Clock.monotonicMs();
         state = HAConnectionState.TRANSFER;
-        STORE_LOG.info("replicating from {}; the log ends at {}", getHaMasterAddress(), store.getMaxPhyOffset());
+        STORE_LOG.info(
+                "replicating from {} at offset {}: alignment {} ms, handshake {} ms, first report {} ms, ready {} ms later",
+                getHaMasterAddress(),
+                store.getMaxPhyOffset(),
+                alignedMs - attemptMs,
+                acceptedMs - alignedMs,
+                reportedMs - acceptedMs,
+                lastReadMs - reportedMs);
         receiver.run();
     }
 

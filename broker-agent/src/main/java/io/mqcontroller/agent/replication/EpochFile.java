@@ -60,10 +60,13 @@ final class EpochFile extends EpochFileCache {
         publish();
     }
 
+    /** Each role switch calls this, and RocketMQ would write the file even if it stays the same. */
     @Override
     public void truncateSuffixByOffset(long offset) {
-        super.truncateSuffixByOffset(offset);
-        publish();
+        if (getAllEntries().stream().anyMatch(entry -> entry.getStartOffset() >= offset)) {
+            super.truncateSuffixByOffset(offset);
+            publish();
+        }
     }
 
     @Override

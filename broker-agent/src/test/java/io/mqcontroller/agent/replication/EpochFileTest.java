@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.AbstractList;
@@ -36,6 +38,21 @@ class EpochFileTest {
         successor.initCacheFromEntries(BOTH);
         assertFalse(successor.appendEntry(new EpochEntry(6, 100)));
         assertEquals(150, log(BOTH, 150).findConsistentPoint(log(successor.getAllEntries(), 300)));
+    }
+
+    @Test
+    void aTruncationWritesTheFileOnlyIfItRemovesAnEpoch(@TempDir Path folder) throws IOException {
+        Path file = folder.resolve("epochs");
+        EpochFile epochs = new EpochFile(file.toString());
+        epochs.initCacheFromEntries(BOTH);
+        Files.delete(file);
+
+        epochs.truncateSuffixByOffset(101);
+        assertFalse(Files.exists(file));
+
+        epochs.truncateSuffixByOffset(100);
+        assertEquals(4, epochs.newest().orElseThrow().epoch());
+        assertEquals("4-50", Files.readAllLines(file).getLast());
     }
 
     @Test

@@ -6,7 +6,7 @@ import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Makes RocketMQ generate the JSON codecs that a master needs for its consumers. At a promotion, up to eight threads would each generate
+ * Makes RocketMQ generate the JSON codecs that a master needs for its consumers and slaves. At a promotion, up to eight threads would each generate
  * the same codec, and compete with the held sends for the CPU.
  */
 @NullMarked
@@ -17,6 +17,7 @@ final class JsonWarmUp {
             "store.pop.PopCheckPoint",
             "common.message.MessageQueue",
             "common.message.MessageQueueAssignment",
+            "remoting.protocol.body.KVTable",
             "remoting.protocol.body.LockBatchRequestBody",
             "remoting.protocol.body.LockBatchResponseBody",
             "remoting.protocol.body.QueryAssignmentRequestBody",

@@ -428,6 +428,7 @@ public final class CompatibilityTable {
                     overrides(ROCKETMQ + FAST_FAILURE, "start shutdown"),
                     overrides(ROCKETMQ + "broker/transaction/queue/TransactionalOpBatchService", "run onWaitEnd"),
                     overrides(ROCKETMQ + WHEEL, "flush getAllNum putSlot reviseSlot"),
+                    overrides(ROCKETMQ + "store/timer/TimerMetrics", "persist"),
                     overrides(ROCKETMQ + "store/timer/TimerCheckpoint", "flush shutdown"),
                     overrides(
                             ROCKETMQ + "broker/schedule/ScheduleMessageService",

@@ -15,7 +15,12 @@ public enum Feature {
     QUEUES_IN_ROCKSDB("consume queues in RocksDB", "storeType=default", "compat/DeletedQueueEnds"),
     BULK_WHEEL_FLUSH("its faster flush of the timer wheel", "", "compat/BulkFlushWheel"),
     FLUSH_ON_DEMAND("its cheaper syncs of the commit log", "", "replication/LogFlusher"),
-    RESTING_SERVICES("the rest of its idle services", "", "services/resting/", "compat/PollingInternals"),
+    RESTING_SERVICES(
+            "the rest of its idle services",
+            "",
+            "services/resting/",
+            "compat/PollingInternals",
+            "services/timer/LazyMetrics"),
     WARM_UP("its warm-up for a promotion", "", "boot/warmup/"),
     SHORTCUTS(
             "its shorter path for ordinary requests",

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.services;
 
+import io.mqcontroller.agent.compat.Feature;
 import io.mqcontroller.agent.compat.ServiceInternals;
 import io.mqcontroller.agent.core.reports.Work;
 import io.mqcontroller.agent.jobs.JobKind;
@@ -8,6 +9,7 @@ import io.mqcontroller.agent.runtime.ReplicatedState;
 import io.mqcontroller.agent.runtime.WorkMonitor;
 import io.mqcontroller.agent.services.progress.Progress.Key;
 import io.mqcontroller.agent.services.progress.Progress.Kind;
+import io.mqcontroller.agent.services.timer.LazyMetrics;
 import io.mqcontroller.agent.services.timer.TimerScheduler;
 import io.mqcontroller.agent.store.SyncedCopies;
 import java.util.Map;
@@ -51,6 +53,9 @@ public final class ServicePositions implements ReplicatedState {
         live = new LiveProgress(broker);
         timer = Optional.ofNullable(broker.getTimerMessageStore());
         timer.ifPresent(TimerScheduler::prepare);
+        if (usesWheel(store) && Feature.RESTING_SERVICES.isAvailable()) {
+            timer.ifPresent(LazyMetrics::replaceIn);
+        }
         pending = new PendingMessages(broker, store, () -> scheduler);
     }
 
@@ -77,12 +82,16 @@ public final class ServicePositions implements ReplicatedState {
 
     /** To be called when the broker has loaded its store, and before it starts. */
     public void onLoaded() {
-        // Older releases have no getter for this key.
-        if (!Boolean.parseBoolean(
-                MixAll.object2Properties(store.getMessageStoreConfig()).getProperty("timerRocksDBEnable"))) {
+        if (usesWheel(store)) {
             scheduler = timer.map(loaded -> TimerScheduler.addTo(
                     loaded, uncheckedTimerBytes::set, this::reportDrop, System::currentTimeMillis));
         }
+    }
+
+    /** Older releases have no getter for this key. */
+    private static boolean usesWheel(DefaultMessageStore store) {
+        return !Boolean.parseBoolean(
+                MixAll.object2Properties(store.getMessageStoreConfig()).getProperty("timerRocksDBEnable"));
     }
 
     /** To be called when the store has started, and before it has a role. */

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -91,13 +90,11 @@ final class ClusterOptions {
                 : builder.controllerKey("flappingBackoffMaxSeconds", "0");
     }
 
-    /** @param beforeStart completes the cluster, whose controllers and brokers do not run yet */
-    ControllerModeGroup start(TestCluster.Builder builder, Product product, Consumer<ReferenceCluster> beforeStart) {
+    /** The controllers and brokers start in {@link ReplicaGroup#prepare}. */
+    ControllerModeGroup create(TestCluster.Builder builder, Product product) {
         return new ControllerModeGroup(ReferenceCluster.start(builder, secured, cluster -> {
             cluster.servers().controllers().nodes().forEach(node -> node.use(product));
             cluster.servers().brokers().forEach(broker -> broker.use(product));
-            beforeStart.accept(cluster);
-            cluster.servers().heal();
         }));
     }
 

@@ -48,6 +48,7 @@ record ControllerModeGroup(ReferenceCluster cluster) implements ReplicaGroup {
 
     @Override
     public void prepare() {
+        cluster.servers().heal();
         if (hasAgents()) {
             // Loading mqctl takes seconds of CPU time, which would count against the first switchover.
             cluster.mqctl("group", "list");

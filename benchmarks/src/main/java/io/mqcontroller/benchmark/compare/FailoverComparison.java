@@ -1,5 +1,6 @@
 package io.mqcontroller.benchmark.compare;
 
+import io.mqcontroller.it.application.ReferenceCluster;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.fault.Network;
 import io.mqcontroller.it.history.Send;
@@ -55,7 +56,7 @@ public final class FailoverComparison implements Callable<Integer> {
             paramLabel = "EVENT",
             description =
                     "Of ${COMPLETION-CANDIDATES}; by default those from slave-hangs to master-hangs. Partitions and lost"
-                            + " machines need root, and large-master-killed needs 20 GB of memory for each system.")
+                            + " machines need root, and large-master-killed needs 14 GiB of memory for each system.")
     private List<ComparedEvent> events =
             List.copyOf(EnumSet.range(ComparedEvent.SLAVE_HANGS, ComparedEvent.MASTER_HANGS));
 
@@ -129,7 +130,7 @@ public final class FailoverComparison implements Callable<Integer> {
         return passed ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
     }
 
-    private Optional<String> findProblem() {
+    private Optional<String> findProblem() throws IOException {
         if (rounds.runs < 1 || rounds.minutes <= 0 || !clients.areValid() || events.isEmpty() || sizes.isEmpty()) {
             return Optional.of(
                     "nothing to measure: give --runs, --rate, --callers and --minutes above 0, and at least one event and size");
@@ -151,6 +152,9 @@ public final class FailoverComparison implements Callable<Integer> {
         if (hasLargeMaster()
                 && (systems().contains(ComparedSystem.DLEDGER) || !sizes.equals(List.of(ComparedSize.NEW)))) {
             return Optional.of("large-master-killed writes a store of its own: leave out dledger and --sizes");
+        }
+        if (hasLargeMaster() && !LargeMaster.fitsIntoMemory(systems().size())) {
+            return Optional.of("large-master-killed needs 14 GiB of available memory for each system: give fewer --systems");
         }
         return Optional.empty();
     }
@@ -212,8 +216,11 @@ public final class FailoverComparison implements Callable<Integer> {
                 .map(system -> Thread.ofPlatform()
                         .uncaughtExceptionHandler((_, failure) -> giveUp(column(system, load), failure))
                         .start(() -> {
-                            ReplicaGroup group = start(system, placement(system, network));
+                            ReplicaGroup group = create(system, placement(system, network));
                             running.put(system, group);
+                            if (group instanceof ControllerModeGroup controlled) {
+                                complete(controlled.cluster());
+                            }
                             group.prepare();
                             Contender.print(system + " runs in " + group.folder());
                         }))
@@ -228,10 +235,10 @@ public final class FailoverComparison implements Callable<Integer> {
         if (network == null) {
             return Placement.LOCAL;
         }
-        return process -> network.host(system + "-" + (losesMachines() ? LostMachine.machineOf(process) : process));
+        return losesMachines() ? network.threeMachines(system + "-") : process -> network.host(system + "-" + process);
     }
 
-    private ReplicaGroup start(ComparedSystem system, Placement placement) {
+    private ReplicaGroup create(ComparedSystem system, Placement placement) {
         if (system == ComparedSystem.DLEDGER) {
             return cluster.dledger(placement);
         }
@@ -241,16 +248,19 @@ public final class FailoverComparison implements Callable<Integer> {
         }
         Product product =
                 system == ComparedSystem.BESIDE ? new Product(Objects.requireNonNull(beside)) : Product.underTest();
-        return cluster.start(builder, product, prepared -> {
-            if (losesMachines()) {
-                prepared.addNameServerBesideEachBroker();
-            }
-            if (hasLargeMaster()) {
-                LargeMaster.writeStores(prepared.servers());
-            }
-            size.store(System.currentTimeMillis())
-                    .ifPresent(aged -> prepared.servers().brokers().forEach(broker -> broker.beginWith(aged)));
-        });
+        return cluster.create(builder, product);
+    }
+
+    /** Adds what the events and the size need before the first start. */
+    private void complete(ReferenceCluster created) {
+        if (losesMachines()) {
+            created.addNameServerBesideEachBroker();
+        }
+        if (hasLargeMaster()) {
+            LargeMaster.writeStores(created.servers());
+        }
+        size.store(System.currentTimeMillis())
+                .ifPresent(aged -> created.servers().brokers().forEach(broker -> broker.beginWith(aged)));
     }
 
     /** Unmodified brokers are known to lose messages, which is a result and no failure of the benchmark. */

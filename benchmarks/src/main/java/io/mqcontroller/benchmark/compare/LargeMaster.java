@@ -34,7 +34,16 @@ final class LargeMaster {
     private static final int MESSAGES = (int) ((8L << 30) / MESSAGE_BYTES);
     private static final int TIMEOUT_MS = 60_000;
 
+    /** The large heap, and the other processes of its cluster. The kernel can drop the log's pages, which are never dirty. */
+    private static final long NEEDED_KIBIBYTES = 14L << 20;
+
     private LargeMaster() {}
+
+    static boolean fitsIntoMemory(int clusters) throws IOException {
+        return Files.readAllLines(Path.of("/proc/meminfo")).stream()
+                .filter(line -> line.startsWith("MemAvailable:"))
+                .anyMatch(line -> Long.parseLong(line.replaceAll("\\D", "")) >= clusters * NEEDED_KIBIBYTES);
+    }
 
     static void configure(TestCluster.Builder builder) {
         builder.brokerKey("enablePropertyFilter", "true");

@@ -31,6 +31,9 @@ record PauseLog(Column column, ReplicaGroup group, Optional<Path> directory) {
     /** Our controllers and companions log a date and UTC, and the others only the local time. */
     private static final Pattern TIME = Pattern.compile("(?:[-\\d]{10}[T ])?(\\d\\d:\\d\\d:\\d\\d\\.\\d{3})\\d*(Z?) ");
 
+    /** What a broker logs every second. */
+    private static final Pattern NOISE = Pattern.compile("\\[WATERMARK]|Code Distribution: ");
+
     private static final long DAY_MS = Duration.ofDays(1).toMillis();
 
     /** Threads do not write their lines in the order of their times. */
@@ -87,7 +90,7 @@ record PauseLog(Column column, ReplicaGroup group, Optional<Path> directory) {
                 if (atMs < fromMs - DISORDER_MS) {
                     break;
                 }
-                if (atMs >= fromMs && atMs <= untilMs) {
+                if (atMs >= fromMs && atMs <= untilMs && !NOISE.matcher(text).find()) {
                     lines.add(new Line(atMs, source, text.substring(time.end())));
                 }
             }

@@ -30,7 +30,7 @@ interface ReplicaGroup extends AutoCloseable {
         return new DriverLauncher(folder(), nameServer(), clientOptions());
     }
 
-    /** Makes the group ready for its first client and its first event. */
+    /** Starts the servers, and makes the group ready for its first client and its first event. */
     void prepare();
 
     /** Names the topic that receives messages from now on. Without controllers, only its queues show that slaves replicate. */

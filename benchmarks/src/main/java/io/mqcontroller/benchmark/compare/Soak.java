@@ -75,8 +75,9 @@ public final class Soak implements Callable<Integer> {
             return CommandLine.ExitCode.USAGE;
         }
         RecoveryMeter.Clients application = clients.loads().getFirst();
-        ControllerModeGroup group = cluster.start(cluster.builder(ComparedSystem.OURS), Product.underTest(), _ -> {});
+        ControllerModeGroup group = cluster.create(cluster.builder(ComparedSystem.OURS), Product.underTest());
         Runtime.getRuntime().addShutdownHook(new Thread(() -> close(group)));
+        group.prepare();
         Contender.print("the cluster runs in " + group.folder());
         try (RecoveryMeter load = new RecoveryMeter(group.driver(), "soak", group.brokers(), application)) {
             load.ensureSteady();

@@ -73,8 +73,13 @@ public final class Network implements AutoCloseable {
 
     /** The manual's layout: a controller and a broker share each of three hosts. The first also has the name server. */
     public Placement threeMachines() {
+        return threeMachines("");
+    }
+
+    /** The same for one of several clusters, whose hosts' names begin with the prefix. */
+    public Placement threeMachines(String prefix) {
         return process -> host(
-                switch (process) {
+                prefix + switch (process) {
                     case "n1", "broker-2" -> "machine-2";
                     case "n2", "broker-3" -> "machine-3";
                     default -> "machine-1";

@@ -5,7 +5,7 @@ import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Names the rows of the table, in the order of a round. */
+/** Names the rows of the table. */
 enum ComparedEvent {
     PRODUCER_STARTS("the producer starts at its full rate"),
     SLAVE_HANGS("a slave hangs"),

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -55,7 +56,7 @@ public final class FailoverComparison implements Callable<Integer> {
             split = ",",
             paramLabel = "EVENT",
             description =
-                    "Of ${COMPLETION-CANDIDATES}; by default those from slave-hangs to master-hangs. Partitions and lost"
+                    "Of ${COMPLETION-CANDIDATES}, in the order of a round; by default those from slave-hangs to master-hangs. Partitions and lost"
                             + " machines need root, and large-master-killed needs 14 GiB of memory for each system.")
     private List<ComparedEvent> events =
             List.copyOf(EnumSet.range(ComparedEvent.SLAVE_HANGS, ComparedEvent.MASTER_HANGS));
@@ -194,7 +195,7 @@ public final class FailoverComparison implements Callable<Integer> {
             }
         });
         turns.concurrently(contender -> contender.open(Objects.requireNonNullElse(crowdSize, size.clients)));
-        turns.run(EnumSet.copyOf(events));
+        turns.run(new LinkedHashSet<>(events));
         turns.concurrently(contender -> verify(contender, load));
         if (idle) {
             turns.concurrently(contender -> contender.restoreFor(ComparedEvent.PRODUCER_STARTS));

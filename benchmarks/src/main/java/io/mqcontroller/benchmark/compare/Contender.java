@@ -290,11 +290,11 @@ final class Contender implements AutoCloseable {
                 + target.process().name() + ", " + refreshDelayMs + " ms before a route refresh");
         addSeconds(event.title + ": the consumer's pause", load().deliveryPauseMsSince(struckMs));
         causes.heal(event, target, fault);
-        if (event.strikesMaster()) {
-            explain(turn, target, struckMs, seen);
-        }
         if (group.brokers().stream().allMatch(Broker::isRunning)) {
             group.awaitHealthy();
+        }
+        if (event.strikesMaster()) {
+            explain(turn, target, struckMs, seen);
         }
     }
 

@@ -155,7 +155,8 @@ public final class FailoverComparison implements Callable<Integer> {
             return Optional.of("large-master-killed writes a store of its own: leave out dledger and --sizes");
         }
         if (hasLargeMaster() && !LargeMaster.fitsIntoMemory(systems().size())) {
-            return Optional.of("large-master-killed needs 14 GiB of available memory for each system: give fewer --systems");
+            return Optional.of(
+                    "large-master-killed needs 14 GiB of available memory for each system: give fewer --systems");
         }
         return Optional.empty();
     }

@@ -78,8 +78,8 @@ public final class Network implements AutoCloseable {
 
     /** The same for one of several clusters, whose hosts' names begin with the prefix. */
     public Placement threeMachines(String prefix) {
-        return process -> host(
-                prefix + switch (process) {
+        return process -> host(prefix
+                + switch (process) {
                     case "n1", "broker-2" -> "machine-2";
                     case "n2", "broker-3" -> "machine-3";
                     default -> "machine-1";

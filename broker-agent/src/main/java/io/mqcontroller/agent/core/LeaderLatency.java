@@ -11,6 +11,9 @@ final class LeaderLatency {
 
     private final SharedState shared;
     private long roundTripMs;
+    /** The present controller has greeted since the master stopped answering, so it was not lost with it. */
+    private boolean outlivedMaster;
+
     private long reportDueMs = SharedState.NEVER;
 
     LeaderLatency(SharedState shared) {
@@ -20,11 +23,13 @@ final class LeaderLatency {
     /** Takes in the greeting for a connection that was dialed at this time. It bounds the latency until a heartbeat is answered. */
     void onGreeted(long dialedMs) {
         roundTripMs = shared.nowMs - dialedMs;
+        outlivedMaster = shared.unansweredProbes > 0;
     }
 
     /** Takes in the answer to a request that was sent at this time. */
     void onRoundTrip(long sentMs) {
         roundTripMs = shared.nowMs - sentMs;
+        outlivedMaster &= shared.unansweredProbes > 0;
         if (roundTripMs > AgentSettings.REQUEST_TIMEOUT_MS && shared.nowMs >= reportDueMs) {
             reportDueMs = shared.nowMs + REPORT_EVERY_MS;
             shared.actions.note(
@@ -41,6 +46,8 @@ final class LeaderLatency {
      */
     long timeoutMs() {
         long usualMs = Math.max(AgentSettings.REQUEST_TIMEOUT_MS, Math.min(MAX_TIMEOUT_MS, roundTripMs * 3 / 2));
-        return shared.unansweredProbes > 0 ? Math.clamp(3 * roundTripMs, SHORT_TIMEOUT_MS, usualMs) : usualMs;
+        return shared.unansweredProbes > 0 && !outlivedMaster
+                ? Math.clamp(3 * roundTripMs, SHORT_TIMEOUT_MS, usualMs)
+                : usualMs;
     }
 }

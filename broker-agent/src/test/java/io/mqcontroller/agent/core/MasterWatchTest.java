@@ -255,6 +255,16 @@ class MasterWatchTest {
     }
 
     @Test
+    void aLeaderThatIsFoundAfterTheMastersLossGetsTheUsualTime() {
+        slave();
+        replicate(5_000, 10);
+        timesOut();
+        newLeader();
+        agent.answering = false;
+        assertFalse(agent.pass(AgentSettings.REQUEST_TIMEOUT_MS - 1).did(AgentAction.Dial.class));
+    }
+
+    @Test
     void heartbeatsTellForHowLongTheProcessHasBeenRegistered() {
         agent.registered(view(2, 5, 8, 1, 2)).done();
         long sinceMs = agent.nowMs;

@@ -46,9 +46,10 @@ final class Election {
         long slackMs = Math.max(1, member.settings.electionTimeoutMs() / 10);
         if (member.role instanceof Role.Follower follower
                 && follower.leader.isPresent()
-                && !follower.leaderProbed
+                && member.nowMs >= follower.nextProbeMs
                 && member.nowMs - follower.heardMs >= member.settings.heartbeatIntervalMs() + slackMs) {
-            follower.leaderProbed = true;
+            // The transport drops a probe while it is busy with another, and a paused leader may be lost later.
+            follower.nextProbeMs = member.nowMs + 3 * slackMs;
             member.effects.add(new Effect.ProbePeer(follower.leader.get(), slackMs));
         }
     }
@@ -277,7 +278,6 @@ final class Election {
             member.roleChanged("leader " + leader + " of this term speaks");
         }
         follower.heardMs = member.nowMs;
-        follower.leaderProbed = false;
         follower.leaderGone = false;
         learnerIsNeeded = false;
         member.leaderHeardMs = member.nowMs;

@@ -34,9 +34,9 @@ sealed interface Role {
         long electionDeadlineMs;
         /** When the leader was last heard; of no meaning without a leader. */
         long heardMs;
-        /** The leader's address has been probed since then. */
-        boolean leaderProbed;
-        /** The leader's address has accepted no connection since then. */
+        /** The leader's address is not probed again before this time. */
+        long nextProbeMs = Long.MIN_VALUE;
+        /** The leader's address has accepted no connection since it was heard. */
         boolean leaderGone;
         /** This log equals the leader's up to here; {@code ackedIndex <= verifiedIndex}. */
         long verifiedIndex;

@@ -140,18 +140,17 @@ class ElectionTest {
     }
 
     @Test
-    void aSilentLeaderIsProbedOnceAndStaysUnlessTheProbeFails() {
+    void aSilentLeaderIsProbedRepeatedlyAndStaysUnlessAProbeFails() {
         TestMember member = TestMember.ofThree();
-        for (int silences = 1; silences <= 2; silences++) {
-            member.receive(B, TestMember.append(3, List.of(), 0, 0, 0));
-            member.sync();
-            member.tickAfter(2 * HEARTBEAT_MS - 1);
-            assertEquals(silences - 1, member.effects(Effect.ProbePeer.class).count());
+        member.receive(B, TestMember.append(3, List.of(), 0, 0, 0));
+        member.sync();
+        for (int probes = 0; probes < 3; probes++) {
+            member.tickAfter((probes == 0 ? 2 : 3) * HEARTBEAT_MS - 1);
+            assertEquals(probes, member.effects(Effect.ProbePeer.class).count());
             member.tickAfter(1);
-            member.tickAfter(TestMember.ELECTION_TIMEOUT_MS - 2 * HEARTBEAT_MS - 1);
-            assertEquals(silences, member.effects(Effect.ProbePeer.class).count());
-            assertEquals(RoleName.FOLLOWER, member.core.status().role());
+            assertEquals(probes + 1, member.effects(Effect.ProbePeer.class).count());
         }
+        assertEquals(RoleName.FOLLOWER, member.core.status().role());
     }
 
     /** A firewall may refuse connections in the name of a leader that works. */

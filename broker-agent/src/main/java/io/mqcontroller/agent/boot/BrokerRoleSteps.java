@@ -6,6 +6,7 @@ import io.mqcontroller.agent.clients.fencing.WritesInProgress;
 import io.mqcontroller.agent.clients.forwarding.RouteHandover;
 import io.mqcontroller.agent.core.replica.MasterRole;
 import io.mqcontroller.agent.jobs.Job;
+import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.peers.NameServers;
 import io.mqcontroller.agent.role.StoreRoleSwitch;
 import java.util.Optional;
@@ -48,7 +49,8 @@ record BrokerRoleSteps(
         boolean firstRole = broker.isIsolated();
         broker.getReplicasManager().setFenced(false);
         if (leading.isPresent()) {
-            register();
+            // RocketMQ's pool may start a thread for this, which the promotion must not wait for.
+            JobKind.CALL_NAME_SERVER.execute(this::register);
         } else {
             routes.beginAfter(firstRole ? 0 : FIRST_WRITES_MS).thenRun(this::register);
         }

@@ -86,9 +86,9 @@ public final class PopRevival extends PopReviveService {
         }
     }
 
-    /** Also follows the clock, as the rounds do. */
-    private boolean hasWork() {
-        if (wallMs.getAsLong() < broker.getShouldStartTime() || ServiceInternals.isReviving(this)) {
+    /** Also follows the clock, as the rounds do. A stop counts, because a starved thread can miss the note that announces it. */
+    boolean hasWork() {
+        if (isStopped() || wallMs.getAsLong() < broker.getShouldStartTime() || ServiceInternals.isReviving(this)) {
             return true;
         }
         if (!isShouldRunPopRevive()) {

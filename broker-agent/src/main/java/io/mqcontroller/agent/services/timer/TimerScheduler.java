@@ -548,7 +548,7 @@ public final class TimerScheduler {
             if (scheduleSome()) {
                 long untilNextSlotMs = ServiceInternals.writeTimeMs(timer) + slots.precisionMs() - clock.getAsLong();
                 activity.rest(() -> queue.end() != timer.getCommitQueueOffset(), Math.min(untilNextSlotMs, restMs()));
-            } else if (!activity.rest(() -> pipelined)) {
+            } else if (!activity.rest(() -> isStopped() || pipelined)) {
                 waitForRunning(IDLE_MS);
             }
         }

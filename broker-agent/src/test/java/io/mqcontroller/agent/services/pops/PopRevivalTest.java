@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.services.pops;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -117,6 +118,17 @@ class PopRevivalTest extends BrokerScenario {
         assertTrue(store.putMessage(checkpoint(nowMs - INVISIBLE_MS)).isOk());
 
         StoreReplica.within("it reads without a further pause").until(() -> !thread.isAlive());
+    }
+
+    @Test
+    void aStoppedServiceDoesNotRest() {
+        PopRevival revival = new PopRevival(broker, 0, System::currentTimeMillis);
+        assertFalse(revival.hasWork());
+        revival.start();
+
+        revival.shutdown();
+
+        assertTrue(revival.hasWork());
     }
 
     private MessageExtBrokerInner checkpoint(long popMs) {

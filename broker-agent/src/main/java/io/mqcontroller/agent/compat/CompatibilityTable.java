@@ -373,7 +373,7 @@ public final class CompatibilityTable {
                             "getHAClient updateHaMasterAddress getRuntimeInfo setLocalBrokerId truncateEpochFilePrefix",
                             "removeConnection getConnectionList computeConfirmOffset"),
                     overrides(ROCKETMQ + "store/ha/GroupTransferService", "putRequest wakeup run getServiceName"),
-                    overrides(ROCKETMQ + "store/ha/WaitNotifyObject", "wakeupAll"),
+                    overrides(ROCKETMQ + "store/ha/WaitNotifyObject", "wakeup wakeupAll"),
                     overrides(
                             ROCKETMQ + "store/ha/DefaultHAService$AcceptSocketService",
                             "beginAccept run createConnection getServiceName"),

@@ -136,6 +136,8 @@ public final class DispatcherLoop extends Thread {
         public void unlock() {
             stock.unlock();
             announceAppend(store);
+            // The connections to the slaves rest too.
+            store.getHaService().getWaitNotifyObject().wakeup();
         }
     }
 }

@@ -121,7 +121,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         StoreInternals.replaceConnections(this);
         super.init(store);
         groupTransferService = writes;
-        waitNotifyObject = new SenderWakeUps(() -> connections().forEach(SlaveConnection::onAppended));
+        waitNotifyObject = new SenderWakeUps(connections());
         acceptSocketService = new Acceptor(store.getMessageStoreConfig());
         // The load has cut what pointed behind the log, and nothing runs yet.
         StoreTruncation.eraseBehindQueues(store);

@@ -30,7 +30,7 @@ import org.jspecify.annotations.NullMarked;
 public final class SlaveConnection implements HAConnection {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqStore");
 
-    /** RocketMQ announces no append that waits for no slave. Such appends travel together, as often as in an unmodified broker. */
+    /** Appends that wait for no slave travel together, as often as in an unmodified broker. */
     private static final long POLL_MS = 100;
 
     /** A message in the write buffer cannot be read yet when it is announced. */
@@ -52,6 +52,10 @@ public final class SlaveConnection implements HAConnection {
     /** The own thread has to send. It clears this before it reads the end of the log, so it misses no append that has seen it set. */
     private volatile boolean due;
 
+    /** The own thread does not poll. It sets this before it reads the end of the log, so either it or the appender sees the other. */
+    private volatile boolean resting;
+
+    private long polledEnd = -1;
     private volatile boolean closed;
 
     /** -1 before the slave has aligned its log. */
@@ -101,11 +105,36 @@ public final class SlaveConnection implements HAConnection {
             }
             if (due || nowMs >= pollAtMs) {
                 left = confirmed < 0 ? Left.NOTHING : send();
-                long pollMs = service.awaitsBufferedWrite() ? BUFFERED_POLL_MS : POLL_MS;
-                long heartbeatMs = sender.heartbeatDueMs() - nowMs;
-                pollAtMs = nowMs + (heartbeatMs > 0 ? Math.min(pollMs, heartbeatMs) : pollMs);
+                long heartbeatAtMs = sender.heartbeatDueMs();
+                pollAtMs = heartbeatAtMs > nowMs ? heartbeatAtMs : nowMs + POLL_MS;
+                restIfQuiet();
+            }
+            if (!resting) {
+                pollAtMs = Math.min(pollAtMs, nowMs + (service.awaitsBufferedWrite() ? BUFFERED_POLL_MS : POLL_MS));
             }
             readable = link.await(left == Left.BLOCKED, left == Left.MORE ? 0 : pollAtMs - nowMs);
+        }
+    }
+
+    /** A write buffer becomes readable without a notice. */
+    private void restIfQuiet() {
+        resting = true;
+        long end = store.getMaxPhyOffset();
+        if (end != polledEnd || Math.max(0, sender.next()) < end || store.isTransientStorePoolEnable()) {
+            resting = false;
+        }
+        polledEnd = end;
+    }
+
+    boolean isResting() {
+        return resting;
+    }
+
+    /** Makes a resting connection poll again. For any thread. */
+    void onLogGrown() {
+        if (resting) {
+            resting = false;
+            link.wakeUp();
         }
     }
 

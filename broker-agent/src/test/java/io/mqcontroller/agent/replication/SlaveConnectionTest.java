@@ -119,6 +119,21 @@ class SlaveConnectionTest extends StoreScenario {
     }
 
     @Test
+    void aQuietConnectionRestsUntilAnAppendThatWaitsForNoSlave() throws Exception {
+        open(StoreReplica.FILE_BYTES);
+        connect();
+        report(0);
+        for (int i = 0; i < 3; i++) {
+            within("the connection rests").until(() -> connection().isResting());
+            long from = master.ranges().end();
+
+            master.write("message", 1);
+
+            readUntil(from, master.ranges().end());
+        }
+    }
+
+    @Test
     void aSlaveThatReadsNothingDelaysNoAppendAndThenGetsEverything() throws Exception {
         open(8 << 20);
         master.write("first", 1);

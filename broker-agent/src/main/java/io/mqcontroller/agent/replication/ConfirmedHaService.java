@@ -186,6 +186,10 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         return states;
     }
 
+    EpochFile epochs() {
+        return epochs;
+    }
+
     LogResidue residue() {
         return residue;
     }
@@ -374,7 +378,10 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
             store.setStateMachineVersion(masterEpoch);
             return true;
         }
-        return super.changeToMasterWhenLastRoleIsMaster(masterEpoch);
+        boolean changed = super.changeToMasterWhenLastRoleIsMaster(masterEpoch);
+        // A write that was in flight may have been sent while the new epoch was being recorded.
+        connections().forEach(SlaveConnection::onAppended);
+        return changed;
     }
 
     /** Takes RocketMQ's steps, with the agent's client. */
@@ -426,8 +433,13 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
      */
     @Override
     public long truncateInvalidMsg() {
+        boolean promotes = Thread.currentThread().equals(promoting);
+        if (promotes) {
+            // The last frame may have set the confirm offset back, and half a message beyond it would go unnoticed.
+            getDefaultMessageStore().setConfirmOffset(computeConfirmOffset());
+        }
         long end = truncateHalfMessage();
-        if (Thread.currentThread().equals(promoting)) {
+        if (promotes) {
             // RocketMQ does the same next, but sleeps 100 ms at a time.
             getDefaultMessageStore().setConfirmOffset(computeConfirmOffset());
             DispatcherLoop.awaitConfirmed(getDefaultMessageStore());

@@ -41,7 +41,7 @@ final class LogSender {
 
     private @Nullable SelectMappedBufferResult body;
 
-    /** Of the last frame with a body. A heartbeat names no newer one, because an unmodified slave cannot forget an empty epoch. */
+    /** Of the last frame. A heartbeat names a newer one only if the slave has its messages, because an unmodified slave cannot forget an empty epoch. */
     private @Nullable Start epoch;
 
     private volatile long next = UNKNOWN;
@@ -67,7 +67,7 @@ final class LogSender {
         return unsent == null && next != UNKNOWN && store.getMaxPhyOffset() - next <= config.getHaTransferBatchSize();
     }
 
-    /** Sends the next frame, or a heartbeat if that is due. */
+    /** Sends the next frame, or a heartbeat if that is due or corrects the slave's epoch. */
     Left step() throws IOException {
         // Read before the epochs: an epoch is recorded before its first message is written.
         long end = store.getMaxPhyOffset();
@@ -102,12 +102,14 @@ final class LogSender {
         SelectMappedBufferResult data =
                 offset != UNKNOWN && limit > 0 ? store.getCommitLog().getData(offset, false) : null;
         body = data;
-        if (data == null && nowMs < heartbeatDueMs()) {
-            return null;
-        }
         List<Start> starts = epochs.starts();
         int index = indexOfEpochAt(starts, Math.max(0, offset));
-        Start named = data != null || epoch == null ? starts.get(index) : epoch;
+        Start present = starts.get(index);
+        boolean hasMessages = data != null || present.offset() < offset;
+        Start named = hasMessages || epoch == null ? present : epoch;
+        if (data == null && nowMs < heartbeatDueMs() && (epoch == null || named.equals(epoch))) {
+            return null;
+        }
         epoch = named;
         if (data == null) {
             return new ByteBuffer[] {header(0, offset, named)};

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.apache.rocketmq.remoting.protocol.EpochEntry;
 import org.apache.rocketmq.store.PutMessageResult;
 import org.apache.rocketmq.store.PutMessageStatus;
 import org.apache.rocketmq.store.config.FlushDiskType;
@@ -116,6 +117,23 @@ class SlaveConnectionTest extends StoreScenario {
                 readUntil(0, master.ranges().end()).stream()
                         .map(FrameHeader::epoch)
                         .toList());
+    }
+
+    @Test
+    void messagesThatWereSentWhileTheirEpochWasBeingRecordedGetItAfterwards() throws Exception {
+        open(StoreReplica.FILE_BYTES);
+        master.write("first", 1);
+        long second = master.ranges().end();
+        master.write("in flight", 1);
+        connect();
+        report(0);
+        readUntil(0, master.ranges().end());
+
+        master.replication().epochs().appendEntry(new EpochEntry(2, second));
+        connection().onAppended();
+
+        assertEquals(
+                new Start(2, second), FrameHeader.read(read(FrameHeader.BYTES)).epoch());
     }
 
     @Test

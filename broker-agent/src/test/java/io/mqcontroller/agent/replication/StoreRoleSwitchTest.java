@@ -3,8 +3,10 @@ package io.mqcontroller.agent.replication;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.apache.rocketmq.store.config.BrokerRole;
@@ -111,6 +113,24 @@ class StoreRoleSwitchTest extends StoreScenario {
                 List.of("announce master 2 as SYNC_MASTER 2"), first.broker().takeSteps());
         assertEquals(List.of("announce slave 2 as SLAVE 2"), second.broker().takeSteps());
         assertReplicates(first, second);
+    }
+
+    /** The frame arrives after the switch has moved the confirm offset, and before it has stopped the replication. */
+    @Test
+    void aPromotionTruncatesHalfAMessageOfTheLastFrame() throws Exception {
+        assertReplicates(first, second);
+        second.disconnect();
+        long whole = second.ranges().end();
+        second.replication().setSyncStateSet(Set.of(2L));
+        second.awaitAllReadable();
+        first.replication().setSyncStateSet(Set.of(1L));
+        first.write("half", 1);
+        second.copy(first, first.ranges().end() - 10, whole);
+
+        assertTimeoutPreemptively(
+                Duration.ofMinutes(1), () -> second.replication().changeToMaster(2));
+
+        assertEquals(whole, second.ranges().end());
     }
 
     @Test

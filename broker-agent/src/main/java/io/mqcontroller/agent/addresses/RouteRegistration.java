@@ -2,6 +2,7 @@ package io.mqcontroller.agent.addresses;
 
 import io.mqcontroller.agent.addresses.ConfirmedRoutes.Registrant;
 import io.mqcontroller.agent.addresses.ConfirmedRoutes.TopicRoute;
+import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.jobs.logging.BrokerLog;
 import io.mqcontroller.agent.peers.NameServers;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -46,6 +48,7 @@ public final class RouteRegistration {
     private final Map<String, String> completed = new ConcurrentHashMap<>();
 
     private final Map<String, ConfirmedRoutes> routesByNameServer = new ConcurrentHashMap<>();
+    private volatile long masterRouteDueNanos = System.nanoTime();
 
     public RouteRegistration(
             BrokerController broker,
@@ -62,6 +65,21 @@ public final class RouteRegistration {
         calls = new NameServerCalls(broker);
     }
 
+    /** Makes registrations as master wait for so long from now. Any thread. */
+    public void delayMasterRoute(long ms) {
+        masterRouteDueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms);
+    }
+
+    /** Waits out a delay. Returns false if the registration is outdated by then. */
+    private boolean awaitTurn(Registrant sender) {
+        return Wait.until(
+                        () -> !isCurrent(sender)
+                                || sender.brokerId() != MixAll.MASTER_ID
+                                || System.nanoTime() - masterRouteDueNanos >= 0,
+                        Wait.UNLIMITED)
+                && isCurrent(sender);
+    }
+
     /** @param oneway whether to return immediately; the name servers still respond, so that a missed call is known */
     public List<RegisterBrokerResult> register(TopicConfigSerializeWrapper topics, boolean oneway) {
         BrokerConfig config = broker.getBrokerConfig();
@@ -69,7 +87,7 @@ public final class RouteRegistration {
         try {
             return calls.callAll(
                     broker.getBrokerOuterAPI().getRemotingClient().getAvailableNameSrvList(),
-                    address -> isCurrent(registration.sender) ? send(address, registration) : Optional.empty(),
+                    address -> awaitTurn(registration.sender) ? send(address, registration) : Optional.empty(),
                     oneway ? 0 : config.getRegisterBrokerTimeoutMills());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -34,6 +34,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.controller.ReplicasManager;
@@ -68,7 +69,11 @@ final class AgentAssembly {
 
     /** @param ownAddress reaches this broker whatever its role is */
     AgentAssembly(
-            BrokerController broker, Supplier<String> ownAddress, Consumer<Boolean> toggleServices, Launch launch) {
+            BrokerController broker,
+            Supplier<String> ownAddress,
+            Consumer<Boolean> toggleServices,
+            LongConsumer routeDelay,
+            Launch launch) {
         this.broker = broker;
         this.ownAddress = ownAddress;
         this.launch = launch;
@@ -99,6 +104,7 @@ final class AgentAssembly {
                 fencing,
                 launch.work(),
                 clients.forwarding(),
+                routeDelay,
                 peers,
                 monitor,
                 durability,

@@ -81,7 +81,8 @@ final class AgentBrokerController extends BrokerController {
         if (Feature.BULK_WHEEL_FLUSH.isAvailable()) {
             Optional.ofNullable(getTimerMessageStore()).ifPresent(BulkFlushWheel::replaceIn);
         }
-        parts = new AgentAssembly(this, super::getBrokerAddr, super::changeSpecialServiceStatus, launch);
+        parts = new AgentAssembly(
+                this, super::getBrokerAddr, super::changeSpecialServiceStatus, registration::delayMasterRoute, launch);
         escapeBridge = parts.clients().revivalReads();
         return true;
     }

@@ -52,6 +52,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.ha.HAConnectionState;
@@ -79,6 +80,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     private final MasterServices services;
 
     private final ClientForwarding forwarding;
+    private final LongConsumer routeDelay;
     private final Peers peers;
     private final HealthMonitor monitor;
     private final Supplier<Durability> durability;
@@ -102,6 +104,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
             Fencing fencing,
             WorkMonitor work,
             ClientForwarding forwarding,
+            LongConsumer routeDelay,
             Peers peers,
             HealthMonitor monitor,
             Supplier<Durability> durability,
@@ -121,6 +124,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         writes = fencing.writes();
         services = fencing.services();
         this.forwarding = forwarding;
+        this.routeDelay = routeDelay;
         this.peers = peers;
         this.monitor = monitor;
         this.durability = durability;
@@ -240,6 +244,11 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     @Override
     public void onMasterKnown(String address) {
         forwarding.onMasterKnown(address);
+    }
+
+    @Override
+    public void delayRoute(long ms) {
+        routeDelay.accept(ms);
     }
 
     @Override

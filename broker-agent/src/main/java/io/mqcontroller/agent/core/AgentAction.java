@@ -64,6 +64,9 @@ public sealed interface AgentAction {
     /** Tell the broker who was elected, be it itself. Precedes the role switch, and also comes while the agent stops. */
     record AnnounceMaster(String address) implements AgentAction {}
 
+    /** Keep this broker from registering as master with the name servers for so long. Precedes the role switch. */
+    record DelayRoute(long ms) implements AgentAction {}
+
     /** End {@link PauseWrites}: from now on {@link AllowWrites} and {@link Fence} alone decide. */
     record ResumeWrites() implements AgentAction {}
 

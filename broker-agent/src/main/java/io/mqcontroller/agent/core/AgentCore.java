@@ -240,6 +240,9 @@ public final class AgentCore {
         if (told.masterEpoch() != shared.view.masterEpoch()) {
             told.replica(told.master())
                     .ifPresent(master -> shared.actions.add(new AgentAction.AnnounceMaster(master.address())));
+            if (told.master() == shared.brokerId) {
+                masterWatch.onElected();
+            }
         }
         shared.view = told;
         roles.learn(told.masterEpoch(), "a controller");

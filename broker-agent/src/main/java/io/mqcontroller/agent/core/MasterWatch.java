@@ -34,6 +34,13 @@ final class MasterWatch implements AgentTask {
     /** Also keeps the first measurement out of a failover's pause. */
     private static final long MEASURE_EVERY_MS = 1_000;
 
+    /**
+     * A client closes its connection to a lost master only when a heartbeat on it times out, and sends none once it has the new route. Its
+     * open pulls and sends would then wait for their own timeouts. With the recommended settings, that heartbeat has begun within this
+     * time after the loss, even if a route refresh first waits for a lost name server.
+     */
+    private static final long OLD_ROUTE_MS = 1_500;
+
     private final SharedState shared;
     private final LeaderSearch search;
     private final Heartbeats heartbeats;
@@ -61,6 +68,10 @@ final class MasterWatch implements AgentTask {
     private long probeDueMs = Long.MAX_VALUE;
     private long reachedMs;
     private int unreachableInARow;
+
+    /** When the first of the unanswered probes began, which is after the loss. */
+    private long unreachableSinceMs;
+
     private int measurements;
     private long roundTripMs = NOT_MEASURED;
 
@@ -78,6 +89,14 @@ final class MasterWatch implements AgentTask {
         leaderFoundMs = shared.nowMs;
         probeDueMs = shared.nowMs;
         shared.masterGoneEpoch = SharedState.NO_EPOCH;
+    }
+
+    /** To be called before the view of this replica's election is taken in. */
+    void onElected() {
+        long leftMs = unreachableSinceMs + OLD_ROUTE_MS - shared.nowMs;
+        if (unreachableInARow > 0 && leftMs > 0) {
+            shared.actions.add(new AgentAction.DelayRoute(leftMs));
+        }
     }
 
     private boolean follows() {
@@ -205,6 +224,7 @@ final class MasterWatch implements AgentTask {
         if (probed.state() != PortState.UNREACHABLE) {
             onReached();
         } else if (++unreachableInARow == 1) {
+            unreachableSinceMs = probedMs;
             probeDueMs = Math.min(probeDueMs, probedMs + probeTimeoutMs());
         }
         if (probed.state() == PortState.OPEN && probed.number() == probes) {

@@ -88,6 +88,7 @@ final class ActionExecutor {
             case AgentAction.Prepare prepare -> prepare(prepare);
             case AgentAction.CancelPreparation _ -> preparation.cancel(false);
             case AgentAction.AnnounceMaster(var address) -> replica.onMasterKnown(address);
+            case AgentAction.DelayRoute(var ms) -> replica.delayRoute(ms);
             case AgentAction.PauseWrites pause -> pauseWrites(pause);
             case AgentAction.ResumeWrites _ -> parts.permit().resume();
             case AgentAction.BecomeMaster promotion -> becomeMaster(promotion);

@@ -98,6 +98,9 @@ public interface BrokerReplica {
     /** Tells the address of a newly elected master, which may be this broker. Precedes the role switch, and also comes during a stop. */
     void onMasterKnown(String address);
 
+    /** Keeps this broker from registering as master with the name servers for so long. It serves clients meanwhile. */
+    void delayRoute(long ms);
+
     /** Takes calls that the previous master had open when it exited. Any thread; must not block. */
     void answerLostCalls(List<LostCall> calls);
 

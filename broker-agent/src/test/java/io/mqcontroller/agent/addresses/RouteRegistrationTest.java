@@ -98,6 +98,19 @@ class RouteRegistrationTest {
     }
 
     @Test
+    void aDelayedRouteIsRegisteredOnlyWhenItIsDue() {
+        assertRegisters();
+        int timeoutMs = broker.getBrokerConfig().getRegisterBrokerTimeoutMills();
+        broker.getBrokerConfig().setRegisterBrokerTimeoutMills(300);
+        registration.delayMasterRoute(Duration.ofHours(1).toMillis());
+        assertEquals(List.of(), registration.register(new TopicConfigSerializeWrapper(), false));
+
+        broker.getBrokerConfig().setRegisterBrokerTimeoutMills(timeoutMs);
+        registration.delayMasterRoute(0);
+        assertRegisters();
+    }
+
+    @Test
     void aBrokerWithoutARoleRegistersNothing() {
         broker.getBrokerConfig().setBrokerId(-1);
 

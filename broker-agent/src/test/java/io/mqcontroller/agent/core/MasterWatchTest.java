@@ -265,6 +265,24 @@ class MasterWatchTest {
     }
 
     @Test
+    void theSuccessorOfALostMasterLeavesClientsTimeToCloseTheirConnections() {
+        slave();
+        replicate(5_000, 10);
+        timesOut();
+        timesOut();
+        agent.push(view(1, 6, 9, 1));
+        assertEquals(1_300, agent.last(AgentAction.DelayRoute.class).ms());
+        assertTrue(agent.indexOf(AgentAction.DelayRoute.class) < agent.indexOf(AgentAction.BecomeMaster.class));
+    }
+
+    @Test
+    void theSuccessorOfAReachableMasterRegistersImmediately() {
+        slave();
+        replicate(5_000, 10);
+        assertFalse(agent.push(view(1, 6, 9, 1)).did(AgentAction.DelayRoute.class));
+    }
+
+    @Test
     void heartbeatsTellForHowLongTheProcessHasBeenRegistered() {
         agent.registered(view(2, 5, 8, 1, 2)).done();
         long sinceMs = agent.nowMs;

@@ -153,6 +153,9 @@ final class InMemoryBroker implements BrokerReplica {
     public void onMasterKnown(String address) {}
 
     @Override
+    public void delayRoute(long ms) {}
+
+    @Override
     public void answerLostCalls(List<LostCall> calls) {}
 
     @Override

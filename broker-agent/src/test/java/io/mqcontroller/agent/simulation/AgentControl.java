@@ -143,8 +143,8 @@ final class AgentControl implements BrokerControl {
             case AgentAction.AnswerPeer answer -> answerPeer(answer);
             case AgentAction.ProbePort probe -> probePort(probe);
             case AgentAction.Stopped _ -> broker.endSoon();
-            case AgentAction.AnnounceMaster _, AgentAction.Note _ -> {
-                // Simulated brokers do not forward, and a note is in the trace like every action.
+            case AgentAction.AnnounceMaster _, AgentAction.DelayRoute _, AgentAction.Note _ -> {
+                // Simulated brokers neither forward nor register, and a note is in the trace like every action.
             }
         }
     }

@@ -33,6 +33,7 @@ public final class Call implements ClientRequest {
     private final Deadline deadline;
     private final boolean hasKnownTimeout;
     private final long bytes;
+    private final Origin origin;
     private final SendAttempts attempts;
     private volatile boolean answered;
     private final AtomicBoolean counted = new AtomicBoolean();
@@ -76,7 +77,16 @@ public final class Call implements ClientRequest {
         this.isAsyncSend = isAsyncSend;
         this.deadline = deadline;
         bytes = sizeOf(arrival.request());
+        origin = originOf(arrival);
         attempts = new SendAttempts(arrival.request());
+    }
+
+    /** Looked up on the thread that has decoded the request. On the others, each lookup would miss the processor's cache. */
+    private static Origin originOf(Arrival arrival) {
+        if (ForwardedRequests.isForwarded(arrival.request())) {
+            return Origin.FORMER_MASTER;
+        }
+        return ForwardedConnection.isForwarded(arrival.channel()) ? Origin.COMPANION : Origin.CLIENT;
     }
 
     public static long sizeOf(RemotingCommand request) {
@@ -126,7 +136,7 @@ public final class Call implements ClientRequest {
 
     /** Counts the first outcome of a producer's send. A message fails once, however often its client retries it. */
     public void countIn(SendCounter sends, SendOutcome outcome, @Nullable String remark) {
-        if (arrival.isOwnSend() && kind() == RequestKind.SEND && counted.compareAndSet(false, true)) {
+        if (kind() == RequestKind.SEND && !isForwarded() && counted.compareAndSet(false, true)) {
             SendOutcome seen = outcome != SendOutcome.INVALID && isAbandoned() ? SendOutcome.ABANDONED : outcome;
             if (!seen.isFailure() || (!deadline.ofRetry() && sends.isNewFailure(arrival.messageId(), deadlineMs()))) {
                 sends.count(seen, remark);
@@ -141,7 +151,7 @@ public final class Call implements ClientRequest {
     }
 
     public boolean isForwarded() {
-        return ForwardedRequests.isForwarded(request());
+        return origin == Origin.FORMER_MASTER;
     }
 
     @Override
@@ -156,10 +166,7 @@ public final class Call implements ClientRequest {
 
     @Override
     public Origin origin() {
-        if (isForwarded()) {
-            return Origin.FORMER_MASTER;
-        }
-        return ForwardedConnection.isForwarded(arrival.channel()) ? Origin.COMPANION : Origin.CLIENT;
+        return origin;
     }
 
     @Override

@@ -183,7 +183,7 @@ public final class Dispatcher {
         broker = forwarding.broker();
         admission = forwarding.admission();
         failsUnconfirmedSends = broker.admissionSettings().failsUnconfirmedSends();
-        gate = new AnswerGate(writes, broker.admissionSettings().store()::isAllAckInSyncStateSet);
+        gate = new AnswerGate(writes);
         earlyReplies = new EarlyReplies(broker::hasProducer, forwarding::expectsClients, nowMs);
         repeatedChanges = new RepeatedChanges(nowMs);
         queries = new UnansweredQueries(nowMs);

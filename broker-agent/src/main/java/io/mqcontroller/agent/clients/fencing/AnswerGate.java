@@ -10,7 +10,6 @@ import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.util.NoSuchElementException;
-import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.remoting.netty.NettyEncoder;
 import org.apache.rocketmq.remoting.netty.NettyRemotingServer;
 import org.apache.rocketmq.remoting.netty.RemotingCodeDistributionHandler;
@@ -28,12 +27,9 @@ public final class AnswerGate {
     private static final AttributeKey<Boolean> INSTALLED = AttributeKey.valueOf("mqagent-answer-gate");
 
     private final WritesInProgress writes;
-    private final BooleanSupplier allAck;
 
-    /** @param allAck whether all-ack is effective now */
-    public AnswerGate(WritesInProgress writes, BooleanSupplier allAck) {
+    public AnswerGate(WritesInProgress writes) {
         this.writes = writes;
-        this.allAck = allAck;
     }
 
     /**
@@ -86,7 +82,7 @@ public final class AnswerGate {
                     encrypted ? encoder.executor() : null,
                     encoder.name(),
                     "mqagent-answer-writer",
-                    new AnswerWriter(writes, allAck));
+                    new AnswerWriter(writes));
             // A response must pass that handler before it takes the bypass.
             CallsInFlight.of(pipeline.channel());
             pipeline.addBefore(

@@ -4,24 +4,21 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
-import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 
 /**
  * Encodes the answers to writes, checks their permit, and writes them into one socket.
  *
- * <p>A thread that is frozen between the check and the system call still answers when it wakes, so each answer is flushed alone. With all-ack
- * a late answer is still true, because every successor has its message. The answers of a burst then share the flush that follows them.
+ * <p>A thread that is frozen between the check and the system call still answers when it wakes, so each answer is flushed before the next
+ * one is checked. Under TLS, that flush only encrypts it.
  */
 final class AnswerWriter extends ChannelOutboundHandlerAdapter {
     private static final int USUAL_ANSWER_BYTES = 384;
 
     private final WritesInProgress writes;
-    private final BooleanSupplier allAck;
 
-    AnswerWriter(WritesInProgress writes, BooleanSupplier allAck) {
+    AnswerWriter(WritesInProgress writes) {
         this.writes = writes;
-        this.allAck = allAck;
     }
 
     @Override
@@ -31,7 +28,6 @@ final class AnswerWriter extends ChannelOutboundHandlerAdapter {
             return;
         }
         long ticket = AnswerGate.takeTicket(answer);
-        boolean sharesFlush = allAck.getAsBoolean();
         // Outside the heap: Netty would copy it there itself, after the check.
         ByteBuf bytes = ctx.alloc().directBuffer(USUAL_ANSWER_BYTES);
         try {
@@ -43,11 +39,7 @@ final class AnswerWriter extends ChannelOutboundHandlerAdapter {
             bytes.release();
             throw e;
         }
-        if (sharesFlush) {
-            ctx.write(bytes, promise);
-        } else {
-            ctx.writeAndFlush(bytes, promise);
-        }
+        ctx.writeAndFlush(bytes, promise);
     }
 
     private static void encode(RemotingCommand answer, ByteBuf into) {

@@ -50,7 +50,7 @@ class AnswerGateTest {
 
     private final WritePermit permit = new WritePermit();
     private final WritesInProgress writes = new WritesInProgress(permit);
-    private final AnswerGate gate = new AnswerGate(writes, () -> false);
+    private final AnswerGate gate = new AnswerGate(writes);
     private final EventLoopGroup sockets = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final DefaultEventExecutorGroup codecs = new DefaultEventExecutorGroup(1);
     private final Broker broker = new Broker();

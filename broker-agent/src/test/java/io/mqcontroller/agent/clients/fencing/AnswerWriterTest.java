@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.rocketmq.remoting.netty.NettyEncoder;
 import org.apache.rocketmq.remoting.netty.NettyRemotingServer;
 import org.apache.rocketmq.remoting.netty.RemotingCodeDistributionHandler;
@@ -25,15 +24,14 @@ import org.apache.rocketmq.remoting.protocol.SerializeType;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AnswerWriterTest {
     private static final int OK = ResponseCode.SUCCESS;
     private static final int UNKNOWN = ResponseCode.SYSTEM_ERROR;
 
     private final WritePermit permit = new WritePermit();
-    private final AtomicBoolean allAck = new AtomicBoolean();
-    private final AnswerGate gate = new AnswerGate(new WritesInProgress(permit), allAck::get);
+    private final AnswerGate gate = new AnswerGate(new WritesInProgress(permit));
     private final RemotingCodeDistributionHandler counter = new RemotingCodeDistributionHandler();
     private final EmbeddedChannel channel = new EmbeddedChannel(new NettyEncoder(), counter);
     private final List<ChannelFuture> written = new ArrayList<>();
@@ -52,12 +50,14 @@ class AnswerWriterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, 1", "false, 3"})
-    void onlyWithAllAckDoTheAnswersOfABurstShareAFlush(boolean withAllAck, int expectedFlushes) throws Exception {
-        allAck.set(withAllAck);
+    @ValueSource(booleans = {false, true})
+    void eachAnswerOfABurstIsFlushedBeforeTheNextIsChecked(boolean encrypted) throws Exception {
+        if (encrypted) {
+            channel.pipeline().addFirst(NettyRemotingServer.TLS_HANDLER_NAME, new ChannelOutboundHandlerAdapter());
+        }
         List<RemotingCommand> burst = List.of(answer(4), answer(4), answer(4));
         Set<Integer> writesAtFlush = new HashSet<>();
-        channel.pipeline().addFirst(new ChannelOutboundHandlerAdapter() {
+        channel.pipeline().addBefore("mqagent-answer-writer", "observer", new ChannelOutboundHandlerAdapter() {
             private int writes;
 
             @Override
@@ -79,8 +79,9 @@ class AnswerWriterTest {
         wakeUps.collect(
                 () -> burst.forEach(answer -> written.add(channel.pipeline().writeAndFlush(answer))));
         wakeUps.release();
+        channel.runPendingTasks();
 
-        assertEquals(expectedFlushes, writesAtFlush.size());
+        assertEquals(Set.of(1, 2, 3), writesAtFlush);
         assertEquals(List.of(List.of(OK), List.of(OK), List.of(UNKNOWN)), codesByWrite());
     }
 

@@ -125,6 +125,9 @@ public final class OrdinarySends {
             message.setBornTimestamp(Long.parseLong(header.getOrDefault("g", "")));
             message.setFlag(Integer.parseInt(header.getOrDefault("h", "")));
             message.setReconsumeTimes(Integer.parseInt(header.getOrDefault("j", "0")));
+            // The message needs neither of these, but RocketMQ rejects a malformed one.
+            int _ = Integer.parseInt(header.getOrDefault("d", "0"));
+            int _ = Integer.parseInt(header.getOrDefault("l", "0"));
         } catch (NumberFormatException malformed) {
             return null;
         }

@@ -163,7 +163,13 @@ class OrdinarySendsTest {
             assertFalse(maybeStore(send(Map.of("i", ID + property + "\1true\2")), false), property);
         }
         for (Map<String, String> fields : List.of(
-                Map.of("e", "-1"), Map.of("e", "4"), Map.of("g", "soon"), Map.of("m", "true"), Map.of("i", ""))) {
+                Map.of("e", "-1"),
+                Map.of("e", "4"),
+                Map.of("g", "soon"),
+                Map.of("d", "some"),
+                Map.of("l", "some"),
+                Map.of("m", "true"),
+                Map.of("i", ""))) {
             assertFalse(maybeStore(send(fields), false), fields.toString());
         }
         RemotingCommand batch = send(Map.of());

@@ -153,8 +153,8 @@ final class Interfaces {
             elapsedMs[round] = (System.nanoTime() - startNanos) / 1_000_000;
             cpuMs[round] = childrenCpuMs() - cpuBeforeMs;
         }
-        String cell =
-                String.format(Locale.ROOT, median(cpuMs) == 0 ? "%,d" : "%,d (%,d)", median(elapsedMs), median(cpuMs));
+        String cell = String.format(Locale.ROOT, "%,d", median(elapsedMs))
+                + (median(cpuMs) == 0 ? "" : String.format(Locale.ROOT, " (%,d)", median(cpuMs)));
         System.err.println(row + ", " + column + ": " + cell);
         columns.add(column);
         rows.computeIfAbsent(row, _ -> new LinkedHashMap<>()).put(column, cell);

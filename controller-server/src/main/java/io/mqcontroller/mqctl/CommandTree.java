@@ -1,6 +1,7 @@
 package io.mqcontroller.mqctl;
 
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -29,7 +30,7 @@ final class CommandTree {
             parent.addSubcommand(command);
             if (command == GroupCommand.class) {
                 add(
-                        parent.getSubcommands().get(nameOf(command)),
+                        Objects.requireNonNull(parent.getSubcommands().get(nameOf(command))),
                         GroupCommand.COMMANDS,
                         named.isEmpty() ? List.of() : rest.subList(1, rest.size()));
             }

@@ -77,7 +77,7 @@ class SlaveConnectionTest extends StoreScenario {
     }
 
     private void send(ByteBuffer frame) throws IOException {
-        slave.getOutputStream().write(frame.array());
+        slave.getOutputStream().write(frame.array(), frame.arrayOffset(), frame.capacity());
     }
 
     private ByteBuffer read(int bytes) throws IOException {

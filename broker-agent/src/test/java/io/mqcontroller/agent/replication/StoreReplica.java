@@ -72,6 +72,9 @@ import org.rocksdb.RocksDB;
 
 /** A real store that replicates as under an agent, without the broker around it. */
 public final class StoreReplica implements AutoCloseable {
+    /** Stores share a table that they fill when they are made. */
+    static final Object CONSTRUCTION = new Object();
+
     public static final int FILE_BYTES = 64 * 1024;
     private static final int WITHIN_S = 60;
     /** Shared, because each has threads that no store ends. */
@@ -236,8 +239,7 @@ public final class StoreReplica implements AutoCloseable {
         identity.setBrokerId(brokerId);
         identity.setEnableControllerMode(true);
         identity.setBrokerIP1("127.0.0.1");
-        // Stores share a table that they fill when they are made.
-        synchronized (StoreReplica.class) {
+        synchronized (CONSTRUCTION) {
             MessageArrivingListener listener = (topic, queue, offset, tags, time, bits, properties) -> {};
             store = config.isEnableRocksDBStore()
                     ? new RocksDBMessageStore(config, STATISTICS, listener, identity, host.topics)

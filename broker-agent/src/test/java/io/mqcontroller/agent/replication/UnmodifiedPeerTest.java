@@ -48,7 +48,7 @@ class UnmodifiedPeerTest extends StoreScenario {
         config.setBrokerRole(role);
         BrokerConfig identity = new BrokerConfig();
         identity.setEnableControllerMode(true);
-        synchronized (StoreReplica.class) {
+        synchronized (StoreReplica.CONSTRUCTION) {
             stock = new DefaultMessageStore(
                     config,
                     new BrokerStatsManager("c", true),

@@ -394,6 +394,10 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
             return false;
         }
         destroyConnections();
+        if (client != null) {
+            // The commits below would never catch up with an old master that keeps sending.
+            client.shutdown();
+        }
         if (store.isTransientStorePoolEnable()) {
             waitingForAllCommit();
             store.getTransientStorePool().setRealCommit(false);

@@ -97,13 +97,14 @@ final class LogSender {
             next = fromLastFile ? end - end % config.getMappedFileSizeCommitLog() : store.getMinPhyOffset();
         }
         long offset = next;
+        // Before the file is held, because this can fail.
+        List<Start> starts = epochs.starts();
+        int index = indexOfEpochAt(starts, Math.max(0, offset));
         long limit = Math.min(end - offset, allowedBytes(nowMs));
         // An offset that has expired has no data; such a slave is disconnected by a periodic check.
         SelectMappedBufferResult data =
                 offset != UNKNOWN && limit > 0 ? store.getCommitLog().getData(offset, false) : null;
         body = data;
-        List<Start> starts = epochs.starts();
-        int index = indexOfEpochAt(starts, Math.max(0, offset));
         Start present = starts.get(index);
         boolean hasMessages = data != null || present.offset() < offset;
         Start named = hasMessages || epoch == null ? present : epoch;

@@ -178,6 +178,28 @@ class SlaveConnectionTest extends StoreScenario {
         assertEquals(end, master.store().getFlushedWhere());
     }
 
+    /** No append, report or heartbeat follows the first frame, so the connection must resume by itself. */
+    @Test
+    void flowControlSplitsAMessageAndSendsTheRestLater() throws Exception {
+        int bytesPerSecond = 1_000;
+        open(StoreReplica.FILE_BYTES);
+        master.store().getMessageStoreConfig().setHaFlowControlEnable(true);
+        master.store().getMessageStoreConfig().setMaxHaTransferByteInSecond(bytesPerSecond);
+        connect();
+        report(0);
+        master.store().getMessageStoreConfig().setAllAckInSyncStateSet(true);
+        master.replication().setSyncStateSet(Set.of(1L, 2L));
+        CompletableFuture<PutMessageResult> write = append("x".repeat(2 * bytesPerSecond));
+        long end = master.ranges().end();
+
+        assertEquals(
+                List.of(bytesPerSecond, bytesPerSecond, (int) end - 2 * bytesPerSecond),
+                readUntil(0, end).stream().map(FrameHeader::bodyBytes).toList());
+
+        report(end);
+        assertEquals(PutMessageStatus.PUT_OK, write.join().getPutMessageStatus());
+    }
+
     @Test
     void aMemberThatHasNotReportedYetHoldsTheConfirmOffset() throws Exception {
         open(StoreReplica.FILE_BYTES);

@@ -8,11 +8,14 @@ import java.util.function.LongSupplier;
  * Any other must be silent and idle for longer: a garbage collection uses the CPU, and a starved process has a thread that is ready to run.
  */
 final class Standstill {
-    /** The silence after which the process is examined. A shorter stop, as by a tool that limits its CPU time, passes unnoticed. */
+    /** The least silence of a stopped process. A shorter stop passes unnoticed. */
     static final long STOPPED_MS = 3 * Pulse.BEAT_MS;
 
     /** How often a silent process is examined. */
     static final long LOOK_MS = 50;
+
+    /** The silence after which the process is examined. It takes two looks to find a stop. */
+    private static final long FIRST_LOOK_MS = STOPPED_MS - LOOK_MS;
 
     /** The least silence of a process that is not stopped. */
     static final long SHORTEST_MS = 600;
@@ -38,6 +41,7 @@ final class Standstill {
     private long beatMs = Pulse.RESTING;
     private long sinceMs;
     private long usedMs = UNKNOWN;
+    private long usedAtStopMs = UNKNOWN;
     private long passedMs;
     private long passedAtMs;
 
@@ -63,17 +67,18 @@ final class Standstill {
             beatMs = lastBeatMs;
             sinceMs = late ? nowMs : lastBeatMs;
             usedMs = UNKNOWN;
+            usedAtStopMs = UNKNOWN;
         }
         if (beatMs == Pulse.RESTING) {
             dueMs = nowMs + RESTING_LOOK_MS;
             return false;
         }
-        if (nowMs - sinceMs < STOPPED_MS) {
-            dueMs = sinceMs + STOPPED_MS;
+        if (nowMs - sinceMs < FIRST_LOOK_MS) {
+            dueMs = sinceMs + FIRST_LOOK_MS;
             return false;
         }
         dueMs = nowMs + LOOK_MS;
-        if (isStopped.getAsBoolean()) {
+        if (hasStayedStopped()) {
             return true;
         }
         if (usedMs == UNKNOWN) {
@@ -83,6 +88,13 @@ final class Standstill {
         return nowMs - sinceMs >= neededMs(nowMs)
                 && processorMs.getAsLong() - usedMs <= NO_TIME_MS
                 && !waitsForCpu.getAsBoolean();
+    }
+
+    /** A tool that limits CPU time stops a process again and again, but the process works in between. */
+    private boolean hasStayedStopped() {
+        long beforeMs = usedAtStopMs;
+        usedAtStopMs = isStopped.getAsBoolean() ? processorMs.getAsLong() : UNKNOWN;
+        return usedAtStopMs != UNKNOWN && usedAtStopMs == beforeMs;
     }
 
     /** If the broker recently paused and recovered, it gets twice that pause. */

@@ -71,6 +71,13 @@ class StandstillTest {
     }
 
     @Test
+    void aProcessThatWorksBetweenItsStopsIsNotHung() {
+        stopped = true;
+
+        assertEquals(NEVER, noticedAfterMs(5_000, 30));
+    }
+
+    @Test
     void aBrokerThatIsNotMasterIsNeverHungAndRarelyChecked() {
         beatMs = Pulse.RESTING;
         stopped = true;

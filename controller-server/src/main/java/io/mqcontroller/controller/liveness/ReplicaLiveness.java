@@ -397,7 +397,7 @@ public final class ReplicaLiveness {
     public OptionalLong lateSinceMs(ReplicaKey key) {
         ReplicaLife life = find(key.group(), key.id());
         boolean late = life != null && !life.alive && (life.presumed || life.pathThrough(self) != null);
-        return late ? OptionalLong.of(life.deadlineMs) : OptionalLong.empty();
+        return late ? OptionalLong.of(life.dueMs()) : OptionalLong.empty();
     }
 
     /** Whether the replica has a connection to any controller that was not seen to close, alive or not. */

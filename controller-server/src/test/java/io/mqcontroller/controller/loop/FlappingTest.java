@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import io.mqcontroller.controller.api.Flapping;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.reports.StateMessages;
+import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.Explanation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -60,6 +61,20 @@ class FlappingTest {
         assertEquals(StateMessages.of(new Flapping(4, 4_000)), h.details("g").getFlapping());
         agents.pass(Flapping.WINDOW_MS);
         assertFalse(h.details("g").hasFlapping());
+    }
+
+    @Test
+    void theBackoffForAnUnreachableMasterBeginsWhenItsHeartbeatIsLate() {
+        replicas.forEach(agent -> agent.rule = AckRule.ALL_IN_SYNC);
+        failOverThreeTimes(false);
+        two.beat();
+        two.freeze();
+        one.masterUnreachable = true;
+        one.beat();
+        agents.pass(2_600);
+        assertEquals(2, h.master("g"));
+        agents.pass(200);
+        assertEquals(1, h.master("g"));
     }
 
     @Test

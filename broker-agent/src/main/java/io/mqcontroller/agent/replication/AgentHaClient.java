@@ -11,6 +11,7 @@ import io.mqcontroller.agent.peers.authentication.ReplicaAuthenticator;
 import io.mqcontroller.agent.peers.authentication.SlaveAuthentication;
 import io.mqcontroller.agent.peers.authentication.SlaveHandshake;
 import io.mqcontroller.agent.peers.tls.Link;
+import io.mqcontroller.agent.runtime.AgentFailure;
 import io.mqcontroller.agent.runtime.Clock;
 import java.io.IOException;
 import java.net.ProtocolException;
@@ -135,7 +136,7 @@ public final class AgentHaClient implements HAClient, ArrivingLog.Client {
     @Override
     public void start() {
         state = HAConnectionState.READY;
-        thread.start(this::run);
+        thread.start(AgentFailure.ifEnds(this::run));
     }
 
     /** Returns when nothing more is appended. */

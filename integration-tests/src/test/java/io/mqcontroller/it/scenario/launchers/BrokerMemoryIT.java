@@ -7,12 +7,16 @@ import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.CommitLog;
 import io.mqcontroller.it.check.Rule;
 import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.fixtures.JavaAgent;
 import io.mqcontroller.it.load.Load;
 import java.io.IOException;
-import java.net.Socket;
-import java.net.SocketException;
-import java.util.ArrayList;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** {@code bin/mqbroker} and memory outside the heap. */
@@ -21,16 +25,28 @@ class BrokerMemoryIT {
     /** Together they are more than the heap, which is also the JVM's own limit for such memory. */
     private static final int BUFFERS = 7_000;
 
-    /** A master reads each connection for replication through one MiB of such memory. */
     private static final int DIRECT_MIB = 192;
 
-    /** Of the slave 2. A connection gets its buffer only after a handshake. */
-    private static final byte[] HANDSHAKE = {0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 2};
+    /** Stands for one of RocketMQ's services, and takes all such memory once a file exists. Runs in the broker. */
+    public static final class GreedyService {
+        private GreedyService() {}
 
-    /** The JVM's own option heeds only the heap. Without the thread that reads it, a slave would never be served. */
+        public static void premain(String trigger) {
+            Thread.ofPlatform().daemon().start(() -> {
+                while (!Files.exists(Path.of(trigger))) {
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+                }
+                Stream.generate(() -> ByteBuffer.allocateDirect(1 << 20))
+                        .limit(DIRECT_MIB)
+                        .toList()
+                        .forEach(ByteBuffer::clear);
+            });
+        }
+    }
+
+    /** The JVM's own option heeds only the heap, and RocketMQ restarts none of its service threads. */
     @Test
     void brokerEndsWhenAThreadDiesForWantOfIt() throws IOException {
-        List<Socket> slaves = new ArrayList<>();
         try (TestCluster cluster = TestCluster.of("direct")
                 .longTimeouts()
                 .controllers(1)
@@ -38,29 +54,15 @@ class BrokerMemoryIT {
                 .agents(1)
                 .prepare()) {
             Broker master = cluster.brokers().get(0);
-            // The JVM's own buffers for sockets do not count against MaxDirectMemorySize.
-            master.addJvmOption("-XX:+UnlockDiagnosticVMOptions");
-            master.addJvmOption("-XX:NativeMemoryTracking=summary");
-            master.addJvmOption("-XX:MallocLimit=other:" + DIRECT_MIB + "m:oom");
+            Path trigger = cluster.folder().resolve("take-memory");
+            master.addJvmOption("-XX:MaxDirectMemorySize=" + DIRECT_MIB + "m");
+            master.addJvmOption(JavaAgent.jvmOption(GreedyService.class, cluster.folder(), trigger));
             cluster.heal();
-            try {
-                while (slaves.size() < DIRECT_MIB) {
-                    Socket slave = new Socket(master.host().address(), master.port() + 1);
-                    slaves.add(slave);
-                    slave.setSoTimeout(30_000);
-                    slave.getOutputStream().write(HANDSHAKE);
-                    slave.getInputStream().readNBytes(1);
-                }
-            } catch (SocketException ended) {
-                // Fewer were enough.
-            }
+
+            Files.createFile(trigger);
 
             assertEquals(3, master.process().awaitExit(30));
-            assertTrue(master.process().tail(20).contains("out of memory: Unable"), cluster.describe());
-        } finally {
-            for (Socket slave : slaves) {
-                slave.close();
-            }
+            assertTrue(master.process().tail(20).contains("out of memory: Cannot reserve"), cluster.describe());
         }
     }
 

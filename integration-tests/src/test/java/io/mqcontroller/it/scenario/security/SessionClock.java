@@ -1,7 +1,7 @@
 package io.mqcontroller.it.scenario.security;
 
+import io.mqcontroller.it.fixtures.JavaAgent;
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.instruction.InvokeInstruction;
@@ -15,10 +15,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.ProtectionDomain;
 import java.time.Duration;
-import java.util.jar.Attributes;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -28,27 +24,18 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class SessionClock {
-    private final Path jar;
+    private final String jvmOption;
     private final Path offsetFile;
     private Duration offset = Duration.ZERO;
 
     SessionClock(Path folder) throws IOException {
-        jar = folder.resolve("session-clock.jar");
         offsetFile = folder.resolve("session-clock");
         advance(Duration.ZERO);
-        Manifest manifest = new Manifest();
-        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
-        manifest.getMainAttributes().putValue("Premain-Class", Agent.class.getName());
-        String entry = Agent.class.getName().replace('.', '/') + ".class";
-        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar), manifest);
-                InputStream agent = Agent.class.getResourceAsStream("/" + entry)) {
-            out.putNextEntry(new JarEntry(entry));
-            agent.transferTo(out);
-        }
+        jvmOption = JavaAgent.jvmOption(Agent.class, folder, offsetFile);
     }
 
     String jvmOption() {
-        return "-javaagent:" + jar + "=" + offsetFile;
+        return jvmOption;
     }
 
     void advance(Duration time) throws IOException {

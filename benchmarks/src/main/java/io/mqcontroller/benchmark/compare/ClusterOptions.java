@@ -19,19 +19,21 @@ import picocli.CommandLine.Option;
 final class ClusterOptions {
     /**
      * Gives RocketMQ the agent's timeouts, and lets a new master write alone, because its slaves join late or never. Its controller
-     * has no credentials, so a secured broker would drop the notice of its new role.
+     * has no credentials, so a secured broker would drop the notice of its new role. A slave learns its master's replication port only
+     * when it registers with the name servers, for which 10 s is the shortest period.
      */
-    private static final Map<String, String> APACHES_BEST = Map.of(
-            "minInSyncReplicas", "1",
-            "brokerHeartbeatInterval", "500",
-            "controllerHeartBeatTimeoutMills", "2000",
-            "haSendHeartbeatInterval", "500",
-            "haMaxTimeSlaveNotCatchup", "2000",
-            "haHousekeepingInterval", "2000",
-            "checkSyncStateSetPeriod", "500",
-            "syncBrokerMetadataPeriod", "1000",
-            "authenticationWhitelist", Integer.toString(RequestCode.NOTIFY_BROKER_ROLE_CHANGED),
-            "authorizationWhitelist", Integer.toString(RequestCode.NOTIFY_BROKER_ROLE_CHANGED));
+    private static final Map<String, String> APACHES_BEST = Map.ofEntries(
+            Map.entry("minInSyncReplicas", "1"),
+            Map.entry("brokerHeartbeatInterval", "500"),
+            Map.entry("controllerHeartBeatTimeoutMills", "2000"),
+            Map.entry("haSendHeartbeatInterval", "500"),
+            Map.entry("haMaxTimeSlaveNotCatchup", "2000"),
+            Map.entry("haHousekeepingInterval", "2000"),
+            Map.entry("checkSyncStateSetPeriod", "500"),
+            Map.entry("syncBrokerMetadataPeriod", "1000"),
+            Map.entry("registerNameServerPeriod", "10000"),
+            Map.entry("authenticationWhitelist", Integer.toString(RequestCode.NOTIFY_BROKER_ROLE_CHANGED)),
+            Map.entry("authorizationWhitelist", Integer.toString(RequestCode.NOTIFY_BROKER_ROLE_CHANGED)));
 
     @Option(
             names = "--secured",

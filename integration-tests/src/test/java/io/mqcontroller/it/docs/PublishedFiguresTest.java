@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.mqcontroller.it.process.Checkout;
 import java.io.IOException;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,7 +43,7 @@ class PublishedFiguresTest {
     private static final String CORE_SHARE = "CPU, % of a core";
     private static final String NOT_MEASURED = "–";
 
-    private final List<Map<String, String>> pauses = read("pauses", "lost-machine", "rocketmq", "rocketmq-slave");
+    private final List<Map<String, String>> pauses = read("pauses", "lost-machine");
     private final List<Map<String, String>> harderCases = read("harder-cases");
     private final List<Map<String, String>> steps = read("steps");
     private final List<Map<String, String>> agent = read("agent");
@@ -57,7 +55,7 @@ class PublishedFiguresTest {
     void aReadmeHasTheMedianPauses(String page) throws IOException {
         check(
                 page,
-                measured(EVENTS, pauses)
+                EVENTS.stream()
                         .map(event -> cells(
                                 ofEvent(pauses, OURS, event, "median pause", "failed sends"),
                                 ofEvent(pauses, ROCKETMQ, event, "median pause", "failed sends"),
@@ -67,12 +65,12 @@ class PublishedFiguresTest {
     @ParameterizedTest
     @ValueSource(strings = {"docs/performance.md", "docs/zh-CN/performance.md"})
     void thePerformancePageHasThePausesAndTheCosts(String page) throws IOException {
-        Stream<List<String>> events = measured(EVENTS, pauses)
+        Stream<List<String>> events = EVENTS.stream()
                 .map(event -> cells(
                         ofEvent(pauses, OURS, event, "median pause", "worst pause", "worst delay", "failed sends"),
                         ofEvent(pauses, ROCKETMQ, event, "median pause", "worst delay", "failed sends"),
                         ratioWithSpread(pauses, event)));
-        Stream<List<String>> harder = measured(HARDER_CASES, harderCases)
+        Stream<List<String>> harder = HARDER_CASES.stream()
                 .map(event -> cells(
                         ofEvent(harderCases, OURS, event, "median pause", "failed sends"),
                         ofEvent(harderCases, OURS, KILL, "median pause"),
@@ -82,9 +80,10 @@ class PublishedFiguresTest {
                         .map(metric -> ofRow(steps, row, metric, "agent"))
                         .toList());
         Stream<List<String>> ratios = Stream.of(
-                List.of(ratio("secured", "messages/s"), ratio("secured", "CPU µs/message"), ratio("secured", "p99 ms")),
-                List.of(NOT_MEASURED, ratio("secured-300", CORE_SHARE), ratio("secured-300", "p99 ms")),
-                List.of(NOT_MEASURED, ratio("idle", CORE_SHARE), NOT_MEASURED));
+                underFullLoad("recommended"),
+                underFullLoad("secured"),
+                atFixedRate("secured-100", ratio("secured-100", "p99 ms")),
+                atFixedRate("idle", NOT_MEASURED));
         check(page, Stream.of(events, harder, costs, ratios).flatMap(table -> table));
     }
 
@@ -107,11 +106,6 @@ class PublishedFiguresTest {
                 expected, Files.readAllLines(file), "run this test with -Drewrite to bring " + page + " up to date");
     }
 
-    private static Stream<String> measured(List<String> events, List<Map<String, String>> result) {
-        return events.stream()
-                .filter(event -> find(result, Map.of("event", event), "runs").isPresent());
-    }
-
     private static List<String> cells(Stream<String> ours, Stream<String> theirs, Stream<String> ratio) {
         return Stream.of(ours, theirs, ratio).flatMap(part -> part).toList();
     }
@@ -122,18 +116,11 @@ class PublishedFiguresTest {
                 .toList();
     }
 
-    /** Only systems that took turns have a ratio, and only their times deserve a second decimal. */
     private static Stream<String> ofEvent(
             List<Map<String, String>> result, String system, String event, String... columns) {
-        int decimals = find(result, Map.of(), RATIO).isPresent() ? 2 : 1;
         return Stream.of(columns)
                 .map(column -> find(of(system, result), Map.of("event", event), column)
-                        .map(cell -> cell.contains(".")
-                                ? new BigDecimal(cell)
-                                        .setScale(decimals, RoundingMode.HALF_UP)
-                                        .toString()
-                                : cell)
-                        .orElse(NOT_MEASURED));
+                        .orElseThrow(() -> new AssertionError("the results have no " + column + " of " + event)));
     }
 
     private static Stream<String> ratioWithSpread(List<Map<String, String>> result, String event) {
@@ -141,6 +128,16 @@ class PublishedFiguresTest {
                 .filter(row -> event.equals(row.get("event")) && row.containsKey(RATIO))
                 .map(row -> row.get(RATIO) + " (" + row.get("lowest of a round") + "–" + row.get("highest of a round")
                         + ")");
+    }
+
+    private List<String> underFullLoad(String row) {
+        return Stream.of("messages/s", "CPU µs/message", "wake-ups/message", "p99 ms")
+                .map(metric -> ratio(row, metric))
+                .toList();
+    }
+
+    private List<String> atFixedRate(String row, String latency) {
+        return List.of(NOT_MEASURED, ratio(row, CORE_SHARE), ratio(row, "wake-ups/s"), latency);
     }
 
     private String ratio(String row, String metric) {
@@ -164,9 +161,7 @@ class PublishedFiguresTest {
         List<String> blocks = new ArrayList<>();
         for (String name : names) {
             Path file = Checkout.root().resolve("benchmarks/results/" + name + ".md");
-            if (Files.exists(file)) {
-                blocks.addAll(List.of(Files.readString(file).split("\n\n", -1)));
-            }
+            blocks.addAll(List.of(Files.readString(file).split("\n\n", -1)));
         }
         List<Map<String, String>> rows = new ArrayList<>();
         for (String block : blocks) {

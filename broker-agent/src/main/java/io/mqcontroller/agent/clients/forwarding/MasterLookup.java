@@ -21,6 +21,7 @@ final class MasterLookup {
     private final BooleanSupplier hasPermit;
     private final BooleanSupplier stopping;
 
+    private Optional<String> elected = Optional.empty();
     private Optional<String> known = Optional.empty();
     private CompletableFuture<Optional<String>> listed = CompletableFuture.completedFuture(Optional.empty());
     private boolean doubted;
@@ -34,14 +35,23 @@ final class MasterLookup {
 
     /** @param master empty if this broker was elected */
     synchronized void onElection(Optional<String> master) {
-        known = master;
-        listed = CompletableFuture.completedFuture(Optional.empty());
-        doubted = false;
+        elected = master;
+        forgetLookups();
     }
 
-    /** Leaves the next period to the election, whose result the agent learns before the name servers do. */
+    /**
+     * Leaves the next period to the election, whose result the agent learns before the name servers do. What they listed earlier can be
+     * this master's predecessor, which would hold the first send.
+     */
     synchronized void expectElection() {
+        forgetLookups();
         lookedUpNanos = System.nanoTime();
+    }
+
+    private void forgetLookups() {
+        known = elected;
+        listed = CompletableFuture.completedFuture(Optional.empty());
+        doubted = false;
     }
 
     /** This broker itself after its promotion, or after a switchover that was called off. */

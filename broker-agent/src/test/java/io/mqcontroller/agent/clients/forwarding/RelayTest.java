@@ -59,6 +59,29 @@ class RelayTest extends RoutingFixture {
         }
     }
 
+    /** A new master asks the name servers before it has its permit, when they still list its predecessor. */
+    @Test
+    void aSwitchoverDoesNotForwardToTheMastersPredecessor() {
+        listedMaster = Optional.of(MASTER);
+        MasterLookup masters = new MasterLookup(this, () -> false, () -> false);
+        masters.onElection(Optional.empty());
+        await().until(() -> masters.current().isPresent());
+
+        masters.expectElection();
+
+        assertEquals(Optional.empty(), masters.current());
+    }
+
+    @Test
+    void aDeposedMasterKeepsTheSuccessorThatItHasLearnedOf() {
+        MasterLookup masters = new MasterLookup(this, () -> false, () -> false);
+        masters.onElection(Optional.of(MASTER));
+
+        masters.expectElection();
+
+        assertEquals(Optional.of(MASTER), masters.current());
+    }
+
     @Test
     void largeLookupsFillAQuarterOfTheHeapAtMost() throws Exception {
         Relay relay = new Relay(

@@ -11,10 +11,10 @@ import io.mqcontroller.mqctl.report.Renderer;
 import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.EventKind;
 import io.mqcontroller.proto.controller.FailedCheck;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.NodeStatusReply;
 import io.mqcontroller.proto.controller.OperatorReply;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.wire.client.Endpoint;
 import java.io.IOException;
@@ -55,13 +55,11 @@ final class ClassListTraining {
         }
     }
 
-    private static GroupDetails group() {
-        return GroupDetails.newBuilder()
+    private static GroupStatus group() {
+        return GroupStatus.newBuilder()
                 .setMaster(1)
-                .addReplicas(ReplicaDetails.newBuilder()
-                        .setBrokerId(1)
-                        .setAlive(true)
-                        .setMaxOffset(1))
+                .addReplicas(
+                        ReplicaStatus.newBuilder().setBrokerId(1).setAlive(true).setMaxOffset(1))
                 .build();
     }
 

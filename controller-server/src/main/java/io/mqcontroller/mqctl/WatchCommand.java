@@ -14,8 +14,8 @@ import io.mqcontroller.mqctl.report.Problems;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.TerminalSize;
 import io.mqcontroller.proto.controller.Event;
-import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupProblem;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.shared.text.Plural;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
@@ -116,8 +116,8 @@ final class WatchCommand extends SessionCommand {
     /** For a leader that does not say what is wrong. */
     private static Report groupsByOldLeader(Controllers controllers) {
         try {
-            List<GroupDetails> groups = Groups.all(controllers, "");
-            List<GroupDetails> troubled =
+            List<GroupStatus> groups = Groups.all(controllers, "");
+            List<GroupStatus> troubled =
                     groups.stream().filter(GroupReports::isTroubled).toList();
             if (troubled.isEmpty()) {
                 return groups.isEmpty()

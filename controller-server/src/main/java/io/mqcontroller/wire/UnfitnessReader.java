@@ -2,7 +2,7 @@ package io.mqcontroller.wire;
 
 import io.mqcontroller.controller.state.Unfitness;
 import io.mqcontroller.controller.state.Unfitness.Code;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.UnfitCode;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 public final class UnfitnessReader {
     private UnfitnessReader() {}
 
-    public static Optional<Unfitness> read(ReplicaDetails replica) {
+    public static Optional<Unfitness> read(ReplicaStatus replica) {
         return read(replica.getUnfitCode(), replica.getUnfit());
     }
 

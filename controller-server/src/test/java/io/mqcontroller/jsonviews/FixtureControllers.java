@@ -1,7 +1,7 @@
 package io.mqcontroller.jsonviews;
 
 import io.mqcontroller.proto.controller.ClientFrame;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.OperatorRequest;
 import io.mqcontroller.proto.controller.ServerFrame;
@@ -74,7 +74,7 @@ final class FixtureControllers implements AutoCloseable {
         String wanted = request.getOperator().getGroups().getBrokerName();
         if (!wanted.isEmpty()) {
             GroupsReply.Builder page = reply.getOperatorBuilder().getGroupsBuilder();
-            List<GroupDetails> found = page.getGroupsList().stream()
+            List<GroupStatus> found = page.getGroupsList().stream()
                     .filter(group -> group.getGroup().getBrokerName().equals(wanted))
                     .toList();
             page.clearGroups().addAllGroups(found);

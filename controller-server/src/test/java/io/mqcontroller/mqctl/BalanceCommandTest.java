@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.proto.controller.ClientFrame;
-import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupName;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.OperatorReply;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.proto.controller.SwitchOverReply;
@@ -40,7 +40,7 @@ class BalanceCommandTest {
         }
         GroupsReply.Builder groups = GroupsReply.newBuilder();
         for (int i = 0; i < 4; i++) {
-            groups.addGroups(GroupDetails.newBuilder()
+            groups.addGroups(GroupStatus.newBuilder()
                     .setGroup(GroupName.newBuilder().setCluster("C").setBrokerName("g" + i))
                     .setMaster(1)
                     .addAllSyncStateSet(List.of(1L, 2L))
@@ -51,8 +51,8 @@ class BalanceCommandTest {
                 .setOperator(OperatorReply.newBuilder().setGroups(groups));
     }
 
-    private static ReplicaDetails.Builder replica(long id, String zone, String address) {
-        return ReplicaDetails.newBuilder()
+    private static ReplicaStatus.Builder replica(long id, String zone, String address) {
+        return ReplicaStatus.newBuilder()
                 .setBrokerId(id)
                 .setZone(zone)
                 .setAddress(address)

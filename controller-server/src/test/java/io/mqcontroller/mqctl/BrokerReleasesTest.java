@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.proto.controller.ClientFrame;
-import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupName;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.NodeRole;
 import io.mqcontroller.proto.controller.NodeStatusReply;
 import io.mqcontroller.proto.controller.OperatorReply;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.wire.client.FakeController;
@@ -31,8 +31,8 @@ class BrokerReleasesTest {
         ctl.close();
     }
 
-    private static ReplicaDetails.Builder replica(long id, String version) {
-        return ReplicaDetails.newBuilder()
+    private static ReplicaStatus.Builder replica(long id, String version) {
+        return ReplicaStatus.newBuilder()
                 .setBrokerId(id)
                 .setAddress("10.0.0." + id + ":10911")
                 .setBrokerVersion(version);
@@ -48,7 +48,7 @@ class BrokerReleasesTest {
                     .setLeader(leads ? "n0" : ""));
         } else if (request.getOperator().hasGroups()) {
             reply.setGroups(GroupsReply.newBuilder()
-                    .addGroups(GroupDetails.newBuilder()
+                    .addGroups(GroupStatus.newBuilder()
                             .setGroup(GroupName.newBuilder().setCluster("C").setBrokerName("a"))
                             .addReplicas(replica(1, "5.5.0"))
                             .addReplicas(replica(2, "5.6.0").setBrokerVersionWarning(warning))

@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.CompareLogsReply;
 import io.mqcontroller.proto.controller.CompareLogsRequest;
-import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupName;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.LogComparison;
 import io.mqcontroller.proto.controller.LogOrderGiven;
 import io.mqcontroller.proto.controller.LogState;
 import io.mqcontroller.proto.controller.OperatorReply;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.wire.client.FakeController;
@@ -29,7 +29,7 @@ class CompareLogsTest {
     private static final long ORDER = 5;
 
     /** The last one stays. */
-    private final Deque<GroupDetails> states = new ArrayDeque<>();
+    private final Deque<GroupStatus> states = new ArrayDeque<>();
 
     private final List<CompareLogsRequest> asked = new CopyOnWriteArrayList<>();
     private boolean comparing = true;
@@ -40,7 +40,7 @@ class CompareLogsTest {
         ctl.close();
     }
 
-    private static GroupDetails group(LogState state, long order, String damage) {
+    private static GroupStatus group(LogState state, long order, String damage) {
         LogComparison log = LogComparison.newBuilder()
                 .setState(state)
                 .setTotalBytes(2_048)
@@ -49,23 +49,23 @@ class CompareLogsTest {
                 .setDamage(damage)
                 .setOrder(order)
                 .build();
-        return GroupDetails.newBuilder()
+        return GroupStatus.newBuilder()
                 .setGroup(GroupName.newBuilder().setCluster("C").setBrokerName("broker-a"))
                 .setMaster(1)
-                .addReplicas(ReplicaDetails.newBuilder().setBrokerId(1).setAlive(true))
-                .addReplicas(ReplicaDetails.newBuilder()
+                .addReplicas(ReplicaStatus.newBuilder().setBrokerId(1).setAlive(true))
+                .addReplicas(ReplicaStatus.newBuilder()
                         .setBrokerId(2)
                         .setAlive(true)
                         .setAgent(true)
                         .setLogComparison(log))
-                .addReplicas(ReplicaDetails.newBuilder().setBrokerId(3).setAlive(true))
+                .addReplicas(ReplicaStatus.newBuilder().setBrokerId(3).setAlive(true))
                 .build();
     }
 
     private synchronized ServerFrame.Builder answer(ClientFrame request) {
         ServerFrame.Builder ok = FakeController.status(StatusCode.OK, "");
         if (request.getOperator().hasGroups()) {
-            GroupDetails now = states.size() > 1 ? states.poll() : states.peek();
+            GroupStatus now = states.size() > 1 ? states.poll() : states.peek();
             return ok.setOperator(OperatorReply.newBuilder()
                     .setGroups(GroupsReply.newBuilder().addGroups(now)));
         }

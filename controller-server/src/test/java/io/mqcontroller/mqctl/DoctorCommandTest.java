@@ -7,7 +7,7 @@ import io.mqcontroller.proto.controller.ConnectedClients;
 import io.mqcontroller.proto.controller.ConnectionCount;
 import io.mqcontroller.proto.controller.NodeRole;
 import io.mqcontroller.proto.controller.OperatorReply;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.wire.client.FakeController;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DoctorCommandTest {
     private volatile boolean secured = true;
     private volatile String authentication = "false";
-    private final List<ReplicaDetails> moreReplicas = new CopyOnWriteArrayList<>();
+    private final List<ReplicaStatus> moreReplicas = new CopyOnWriteArrayList<>();
     private final CtlHarness ctl = new CtlHarness(this::answer);
 
     @AfterEach
@@ -92,7 +92,7 @@ class DoctorCommandTest {
         addLink(2, "permissive", "none", "");
         addLink(3, "permissive", "tls", "");
         addLink(4, "permissive", "plaintext", "its certificate has expired");
-        moreReplicas.add(ReplicaDetails.newBuilder()
+        moreReplicas.add(ReplicaStatus.newBuilder()
                 .setBrokerId(5)
                 .setAddress("older:1")
                 .setAlive(true)
@@ -107,7 +107,7 @@ class DoctorCommandTest {
     }
 
     private void addLink(int id, String mode, String link, String problem) {
-        ReplicaDetails.Builder replica = ReplicaDetails.newBuilder()
+        ReplicaStatus.Builder replica = ReplicaStatus.newBuilder()
                 .setBrokerId(id)
                 .setAddress("b" + id + ":1")
                 .setAlive(true);
@@ -134,8 +134,8 @@ class DoctorCommandTest {
     }
 
     private void addReplica(int id, ConnectedClients.Builder clients) {
-        ReplicaDetails.Builder replica =
-                ReplicaDetails.newBuilder().setBrokerId(id).setAddress("127.0.0." + id + ":10911");
+        ReplicaStatus.Builder replica =
+                ReplicaStatus.newBuilder().setBrokerId(id).setAddress("127.0.0." + id + ":10911");
         replica.getHealthBuilder().setClients(clients);
         moreReplicas.add(replica.build());
     }

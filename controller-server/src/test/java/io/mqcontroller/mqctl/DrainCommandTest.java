@@ -7,11 +7,11 @@ import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.DrainReply;
 import io.mqcontroller.proto.controller.DrainRequest;
 import io.mqcontroller.proto.controller.DrainedReplica;
-import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupName;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.OperatorReply;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.wire.client.FakeController;
@@ -26,8 +26,8 @@ class DrainCommandTest {
     private static final GroupName GROUP =
             GroupName.newBuilder().setCluster("C").setBrokerName("broker-a").build();
 
-    private static ReplicaDetails replica(long id, boolean agent) {
-        return ReplicaDetails.newBuilder()
+    private static ReplicaStatus replica(long id, boolean agent) {
+        return ReplicaStatus.newBuilder()
                 .setBrokerId(id)
                 .setAddress("10.0.0." + id + ":10911")
                 .setConnectedToMaster(true)
@@ -36,7 +36,7 @@ class DrainCommandTest {
                 .build();
     }
 
-    private volatile GroupDetails group = GroupDetails.newBuilder()
+    private volatile GroupStatus group = GroupStatus.newBuilder()
             .setGroup(GROUP)
             .setMaster(1)
             .addAllSyncStateSet(List.of(1L, 2L))

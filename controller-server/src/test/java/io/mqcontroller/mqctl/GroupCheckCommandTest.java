@@ -3,13 +3,13 @@ package io.mqcontroller.mqctl;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.GroupProblem;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.LagSource;
 import io.mqcontroller.proto.controller.OperatorReply;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.SlaveLag;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.proto.controller.WorkProgress;
@@ -27,7 +27,7 @@ class GroupCheckCommandTest {
             .setSource(LagSource.CONNECTED)
             .build();
 
-    private volatile List<GroupDetails> groups = List.of();
+    private volatile List<GroupStatus> groups = List.of();
     private final CtlHarness ctl = new CtlHarness(request -> FakeController.status(StatusCode.OK, "")
             .setOperator(OperatorReply.newBuilder()
                     .setGroups(GroupsReply.newBuilder().addAllGroups(groups))));
@@ -37,8 +37,8 @@ class GroupCheckCommandTest {
         ctl.close();
     }
 
-    private static ReplicaDetails.Builder replica(long id) {
-        return ReplicaDetails.newBuilder()
+    private static ReplicaStatus.Builder replica(long id) {
+        return ReplicaStatus.newBuilder()
                 .setBrokerId(id)
                 .setAddress("10.0.0." + id + ":10911")
                 .setAlive(true)
@@ -67,8 +67,8 @@ class GroupCheckCommandTest {
         ctl.expect(0, "group describe a", catchUp, "replica 2 is indexing (50% of 10 messages); remaining: about 9");
     }
 
-    private static GroupDetails group(String name, ReplicaDetails.Builder slave) {
-        return GroupDetails.newBuilder()
+    private static GroupStatus group(String name, ReplicaStatus.Builder slave) {
+        return GroupStatus.newBuilder()
                 .setGroup(GroupName.newBuilder().setCluster("C").setBrokerName(name))
                 .setMaster(1)
                 .setMasterEpoch(1)
@@ -79,11 +79,11 @@ class GroupCheckCommandTest {
                 .build();
     }
 
-    private static GroupDetails behind(String name, SlaveLag.Builder lag) {
+    private static GroupStatus behind(String name, SlaveLag.Builder lag) {
         return group(name, replica(2).setLag(lag));
     }
 
-    private void assertTrouble(String line, GroupDetails group, String... options) {
+    private void assertTrouble(String line, GroupStatus group, String... options) {
         groups = List.of(group);
         String[] command = new String[options.length + 2];
         command[0] = "group";
@@ -122,7 +122,7 @@ class GroupCheckCommandTest {
 
     @Test
     void aGroupWithoutAFitSlaveIsInTroubleAndDegraded() {
-        GroupDetails group = behind("a", EVERYTHING.toBuilder()).toBuilder()
+        GroupStatus group = behind("a", EVERYTHING.toBuilder()).toBuilder()
                 .setProblem(GroupProblem.newBuilder().setCode("NO_OTHER_IN_SYNC"))
                 .build();
         assertTrouble("replica 2 is unfit to take over, and no other slave is fit; see mqctl group describe", group);
@@ -132,7 +132,7 @@ class GroupCheckCommandTest {
 
     @Test
     void theBoundsCanBeSet() {
-        GroupDetails group =
+        GroupStatus group =
                 behind("a", EVERYTHING.toBuilder().setMessages(900).setMs(4_000).setBytes(90_000));
         groups = List.of(group);
         assertEquals(0, ctl.run("group", "check", "a"));
@@ -156,7 +156,7 @@ class GroupCheckCommandTest {
 
     @Test
     void oneThatCouldNotTakeOverIsTroubleUnlessItIsALearner() {
-        GroupDetails outside = behind("a", EVERYTHING.toBuilder()).toBuilder()
+        GroupStatus outside = behind("a", EVERYTHING.toBuilder()).toBuilder()
                 .clearSyncStateSet()
                 .addSyncStateSet(1)
                 .build();

@@ -7,15 +7,15 @@ import io.mqcontroller.proto.controller.AgentRole;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ElectMasterReply;
 import io.mqcontroller.proto.controller.ElectMasterRequest;
-import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupName;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupView;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.GroupsRequest;
 import io.mqcontroller.proto.controller.OperatorReply;
 import io.mqcontroller.proto.controller.OperatorRequest;
 import io.mqcontroller.proto.controller.Reason;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.wire.client.FakeController;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class GroupCommandTest {
-    private static final GroupDetails GROUP = GroupDetails.newBuilder()
+    private static final GroupStatus GROUP = GroupStatus.newBuilder()
             .setGroup(GroupName.newBuilder().setCluster("C").setBrokerName("broker-a"))
             .setMaster(1)
             .setMasterEpoch(4)
@@ -34,7 +34,7 @@ class GroupCommandTest {
             .setSyncStateSetEpoch(9)
             .setEverElected(true)
             .setLeaseLeftMs(1800)
-            .addReplicas(ReplicaDetails.newBuilder()
+            .addReplicas(ReplicaStatus.newBuilder()
                     .setBrokerId(1)
                     .setAddress("10.0.0.1:10911")
                     .setAgent(true)
@@ -44,7 +44,7 @@ class GroupCommandTest {
                     .setLastEpoch(4)
                     .setMaxOffset(5000)
                     .setRole(AgentRole.MASTER))
-            .addReplicas(ReplicaDetails.newBuilder()
+            .addReplicas(ReplicaStatus.newBuilder()
                     .setBrokerId(2)
                     .setAddress("10.0.0.2:10911")
                     .setSilentMs(-1)
@@ -55,7 +55,7 @@ class GroupCommandTest {
 
     private final List<OperatorRequest> asked = new CopyOnWriteArrayList<>();
     private final List<ElectMasterRequest> elections = new CopyOnWriteArrayList<>();
-    private volatile List<GroupDetails> groups = List.of(GROUP);
+    private volatile List<GroupStatus> groups = List.of(GROUP);
     private final CtlHarness ctl = new CtlHarness(this::answer);
 
     @AfterEach
@@ -86,7 +86,7 @@ class GroupCommandTest {
                         .setMore(from + 1 < groups.size()));
     }
 
-    private static GroupDetails named(String cluster, String name) {
+    private static GroupStatus named(String cluster, String name) {
         return GROUP.toBuilder()
                 .setGroup(GroupName.newBuilder().setCluster(cluster).setBrokerName(name))
                 .build();
@@ -115,7 +115,7 @@ class GroupCommandTest {
 
     @Test
     void whereNoneIsTroubledThatIsSaid() {
-        GroupDetails whole =
+        GroupStatus whole =
                 GROUP.toBuilder().removeReplicas(1).setSyncStateSetEpoch(1).build();
         groups = List.of(whole, named("D", "broker-b"));
         assertEquals(0, ctl.run("group", "list", "--troubled", "-o", "plain"));
@@ -149,7 +149,7 @@ class GroupCommandTest {
 
     @Test
     void aZoneIsShownWhereSomeReplicaSaysIt() {
-        ReplicaDetails.Builder inZone = GROUP.getReplicas(0).toBuilder().setZone("zone-a");
+        ReplicaStatus.Builder inZone = GROUP.getReplicas(0).toBuilder().setZone("zone-a");
         groups = List.of(GROUP.toBuilder().setReplicas(0, inZone).build());
         assertEquals(0, ctl.run("group", "describe", "broker-a"));
         assertTrue(ctl.output().contains("ID  ADDRESS         ZONE    ROLE"), ctl.output());
@@ -164,7 +164,7 @@ class GroupCommandTest {
 
     @Test
     void prioritiesAreShownWhereTheyDiffer() {
-        ReplicaDetails.Builder slave =
+        ReplicaStatus.Builder slave =
                 GROUP.getReplicas(1).toBuilder().setSilentMs(90).setPriority(Integer.MAX_VALUE);
         groups = List.of(GROUP.toBuilder().setReplicas(1, slave).build());
         assertEquals(0, ctl.run("group", "describe", "broker-a"));
@@ -224,8 +224,8 @@ class GroupCommandTest {
     }
 
     /** A group without a master, whose live replica 2 is outside the SyncStateSet. */
-    private static GroupDetails withoutMaster(UnaryOperator<ReplicaDetails.Builder> change) {
-        ReplicaDetails.Builder outsider = GROUP.getReplicas(1).toBuilder()
+    private static GroupStatus withoutMaster(UnaryOperator<ReplicaStatus.Builder> change) {
+        ReplicaStatus.Builder outsider = GROUP.getReplicas(1).toBuilder()
                 .setAlive(true)
                 .setNotElectable("it is not in the SyncStateSet")
                 .setNotElectableReason(Reason.newBuilder().setCode("NOT_IN_SET"));
@@ -292,7 +292,7 @@ class GroupCommandTest {
 
     @Test
     void theBeginningsOfTheLogsAreShownOnceOneIsAboveZero() {
-        GroupDetails.Builder group = GROUP.toBuilder()
+        GroupStatus.Builder group = GROUP.toBuilder()
                 .setReplicas(0, GROUP.getReplicas(0).toBuilder().setMinOffset(0));
         groups = List.of(group.build());
         assertEquals(0, ctl.run("group", "describe", "broker-a"));

@@ -1,8 +1,8 @@
 package io.mqcontroller.mqctl;
 
 import io.mqcontroller.proto.controller.ClientFrame;
-import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupName;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.MemberPart;
 import io.mqcontroller.proto.controller.NodeRole;
 import io.mqcontroller.proto.controller.ServerFrame;
@@ -17,9 +17,9 @@ final class GroupFixtures {
     private GroupFixtures() {}
 
     /** A healthy group with agents, whose replica N runs on host hN. Replica 1 is master. */
-    static GroupDetails.Builder healthy(int replicas) {
-        GroupDetails.Builder group =
-                GroupDetails.newBuilder().setGroup(GROUP).setMaster(1).setEverElected(true);
+    static GroupStatus.Builder healthy(int replicas) {
+        GroupStatus.Builder group =
+                GroupStatus.newBuilder().setGroup(GROUP).setMaster(1).setEverElected(true);
         for (int id = 1; id <= replicas; id++) {
             group.addSyncStateSet(id)
                     .addReplicasBuilder()
@@ -39,7 +39,7 @@ final class GroupFixtures {
     }
 
     /** Answers as a healthy leader with this one group. */
-    static ServerFrame.Builder answer(ClientFrame request, GroupDetails.Builder group) {
+    static ServerFrame.Builder answer(ClientFrame request, GroupStatus.Builder group) {
         ServerFrame.Builder reply = ok();
         if (request.getOperator().hasGroups()) {
             reply.getOperatorBuilder().getGroupsBuilder().addGroups(group);

@@ -7,7 +7,7 @@ import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.proto.controller.AdmitHostRequest;
 import io.mqcontroller.proto.controller.EventKind;
 import io.mqcontroller.proto.controller.EventsReply;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.NodeStatusReply;
 import io.mqcontroller.proto.controller.PauseElectionsRequest;
 import io.mqcontroller.proto.controller.ServerFrame;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests how losses, pauses, durability and failover timings appear in the reports. */
 class IncidentReportsTest {
-    private final GroupDetails.Builder group = GroupFixtures.healthy(2);
+    private final GroupStatus.Builder group = GroupFixtures.healthy(2);
     private final NodeStatusReply.Builder leader = NodeStatusReply.newBuilder();
     private final EventsReply.Builder events = EventsReply.newBuilder();
     private final List<PauseElectionsRequest> pauses = new CopyOnWriteArrayList<>();

@@ -9,7 +9,7 @@ import io.mqcontroller.controller.state.GroupProblem.Reason;
 import io.mqcontroller.controller.state.GroupProblem.State;
 import io.mqcontroller.mqctl.group.status.GroupCheck;
 import io.mqcontroller.mqctl.group.status.GroupReports;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +22,7 @@ class ProblemVerdictsTest {
     @EnumSource
     void aProblemGivesItsStateAndHoldsUpARollOnlyIfItBlocks(Reason reason) {
         boolean elected = reason.effect() != Effect.NO_FIRST_MASTER;
-        GroupDetails group = groupWith(reason.name(), elected && reason.effect() != Effect.NO_WRITES)
+        GroupStatus group = groupWith(reason.name(), elected && reason.effect() != Effect.NO_WRITES)
                 .setEverElected(elected)
                 .build();
         assertEquals(reason.state(), GroupReports.stateOf(group));
@@ -37,12 +37,12 @@ class ProblemVerdictsTest {
         assertTrue(blocks(groupWith("NOT_KNOWN_YET", false).build()));
     }
 
-    private static boolean blocks(GroupDetails group) {
+    private static boolean blocks(GroupStatus group) {
         return !GroupCheck.OF_ROLL.troublesOf(group, replica -> false).isEmpty();
     }
 
-    private static GroupDetails.Builder groupWith(String problem, boolean acceptsWrites) {
-        GroupDetails.Builder group = GroupFixtures.healthy(3);
+    private static GroupStatus.Builder groupWith(String problem, boolean acceptsWrites) {
+        GroupStatus.Builder group = GroupFixtures.healthy(3);
         group.getProblemBuilder().setCode(problem);
         if (Reason.of(problem).map(Reason::isOfReplicas).orElse(true)) {
             group.setReplicaProblem(group.getProblem());

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.proto.controller.ClientFrame;
-import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupName;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.OperatorReply;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.wire.client.FakeController;
@@ -21,20 +21,20 @@ import org.junit.jupiter.api.Test;
 
 /** Replica 1 goes, replica 3 takes its place, 2 is there all the time. */
 class ReplaceReplicaTest {
-    private static final GroupDetails NOT_REGISTERED =
+    private static final GroupStatus NOT_REGISTERED =
             group(2, List.of(1L, 2L), replica(1, true, 0), replica(2, true, 0));
-    private static final GroupDetails COPYING =
+    private static final GroupStatus COPYING =
             group(2, List.of(2L), replica(1, false, 0), replica(2, true, 5_000), replica(3, true, 2_952));
-    private static final GroupDetails OLD_ALIVE =
+    private static final GroupStatus OLD_ALIVE =
             group(2, List.of(1L, 2L, 3L), replica(1, true, 0), replica(2, true, 0), replica(3, true, 0));
-    private static final GroupDetails OLD_IS_MASTER =
+    private static final GroupStatus OLD_IS_MASTER =
             group(1, List.of(1L, 3L), replica(1, true, 0), replica(3, true, 0));
-    private static final GroupDetails POSSIBLE =
+    private static final GroupStatus POSSIBLE =
             group(2, List.of(2L, 3L), replica(1, false, 0), replica(2, true, 0), replica(3, true, 0));
-    private static final GroupDetails DONE = group(2, List.of(2L, 3L), replica(2, true, 0), replica(3, true, 0));
+    private static final GroupStatus DONE = group(2, List.of(2L, 3L), replica(2, true, 0), replica(3, true, 0));
 
     /** The last one stays. */
-    private final Deque<GroupDetails> states = new ArrayDeque<>();
+    private final Deque<GroupStatus> states = new ArrayDeque<>();
 
     private final List<List<Long>> removed = new CopyOnWriteArrayList<>();
     private final CtlHarness ctl = new CtlHarness(this::answer);
@@ -44,16 +44,16 @@ class ReplaceReplicaTest {
         ctl.close();
     }
 
-    private static ReplicaDetails replica(long id, boolean alive, long maxOffset) {
-        return ReplicaDetails.newBuilder()
+    private static ReplicaStatus replica(long id, boolean alive, long maxOffset) {
+        return ReplicaStatus.newBuilder()
                 .setBrokerId(id)
                 .setAlive(alive)
                 .setMaxOffset(maxOffset)
                 .build();
     }
 
-    private static GroupDetails group(long master, List<Long> inSync, ReplicaDetails... replicas) {
-        return GroupDetails.newBuilder()
+    private static GroupStatus group(long master, List<Long> inSync, ReplicaStatus... replicas) {
+        return GroupStatus.newBuilder()
                 .setGroup(GroupName.newBuilder().setCluster("C").setBrokerName("broker-a"))
                 .setMaster(master)
                 .addAllSyncStateSet(inSync)
@@ -64,7 +64,7 @@ class ReplaceReplicaTest {
     private synchronized ServerFrame.Builder answer(ClientFrame request) {
         ServerFrame.Builder ok = FakeController.status(StatusCode.OK, "");
         if (request.getOperator().hasGroups()) {
-            GroupDetails now = states.size() > 1 ? states.poll() : states.peek();
+            GroupStatus now = states.size() > 1 ? states.poll() : states.peek();
             return ok.setOperator(OperatorReply.newBuilder()
                     .setGroups(GroupsReply.newBuilder().addGroups(now)));
         }
@@ -72,7 +72,7 @@ class ReplaceReplicaTest {
         return ok;
     }
 
-    private void assertInTheWay(GroupDetails state, String what) {
+    private void assertInTheWay(GroupStatus state, String what) {
         states.clear();
         states.add(state);
         assertEquals(4, ctl.run("group", "replace", "broker-a", "1", "3", "--yes"));

@@ -9,9 +9,9 @@ import io.mqcontroller.proto.controller.DrainReply;
 import io.mqcontroller.proto.controller.DrainedReplica;
 import io.mqcontroller.proto.controller.EventKind;
 import io.mqcontroller.proto.controller.EventsReply;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.OperatorReply;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.proto.controller.UnfitCode;
@@ -35,7 +35,7 @@ class RollCommandTest {
     @TempDir
     Path folder;
 
-    private final GroupDetails.Builder group = GroupFixtures.healthy(3);
+    private final GroupStatus.Builder group = GroupFixtures.healthy(3);
     private final List<String> undrained = new CopyOnWriteArrayList<>();
     private final EventsReply.Builder events = EventsReply.newBuilder();
     private volatile boolean historyFails;
@@ -50,7 +50,7 @@ class RollCommandTest {
     }
 
     private synchronized ServerFrame.Builder answer(ClientFrame request) {
-        for (ReplicaDetails.Builder replica : group.getReplicasBuilderList()) {
+        for (ReplicaStatus.Builder replica : group.getReplicasBuilderList()) {
             if (restarted("h" + replica.getBrokerId())) {
                 replica.setRegisteredMs(1).setConnectedToMaster(!restartedSlavesLag);
                 if (restartsForbidWrites && replica.getBrokerId() != group.getMaster()) {
@@ -135,7 +135,7 @@ class RollCommandTest {
         roll(0, mkdir(), "--yes --no-balance --allow-downtime --wait 2s", "[3/3] h1: done");
     }
 
-    private void forbidWrites(ReplicaDetails.Builder replica) {
+    private void forbidWrites(ReplicaStatus.Builder replica) {
         replica.setUnfit("the brokerPermission of replica " + replica.getBrokerId() + " forbids writes");
         replica.setUnfitCode(UnfitCode.UNFIT_READ_ONLY);
         if (group.getReplicasList().stream()

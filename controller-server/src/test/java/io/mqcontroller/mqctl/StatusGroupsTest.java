@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.proto.controller.ClientFrame;
-import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupName;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.GroupsRequest;
 import io.mqcontroller.proto.controller.NodeRole;
 import io.mqcontroller.proto.controller.NodeStatusReply;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.ServerFrame;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -72,14 +72,14 @@ class StatusGroupsTest {
     }
 
     /** The last group has a problem. */
-    private GroupDetails group(int number) {
-        GroupDetails.Builder group = GroupDetails.newBuilder()
+    private GroupStatus group(int number) {
+        GroupStatus.Builder group = GroupStatus.newBuilder()
                 .setGroup(GroupName.newBuilder().setCluster("C").setBrokerName("g" + number))
                 .setMaster(2)
                 .setEverElected(true)
                 .addSyncStateSet(2);
         for (int id = 1; id <= 3; id++) {
-            group.addReplicas(ReplicaDetails.newBuilder()
+            group.addReplicas(ReplicaStatus.newBuilder()
                     .setBrokerId(id)
                     .setAddress("10.0.0." + (3 + id) + ":10911")
                     .setAlive(id < 3));

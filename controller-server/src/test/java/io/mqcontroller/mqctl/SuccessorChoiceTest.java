@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ElectMasterRequest;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests how commands choose the new master if the leader is too old to send an assessment. */
 class SuccessorChoiceTest {
-    private final GroupDetails.Builder group = GroupFixtures.healthy(3);
+    private final GroupStatus.Builder group = GroupFixtures.healthy(3);
     private final List<ClientFrame> changes = new CopyOnWriteArrayList<>();
     private final CtlHarness ctl = new CtlHarness(request -> {
         if (request.hasSwitchOver() || request.hasElectMaster()) {

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.proto.controller.ClientFrame;
-import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupName;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupView;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.OperatorReply;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.proto.controller.SwitchOverReply;
@@ -22,23 +22,23 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class SwitchOverCommandTest {
-    private static final GroupDetails GROUP = GroupDetails.newBuilder()
+    private static final GroupStatus GROUP = GroupStatus.newBuilder()
             .setGroup(GroupName.newBuilder().setCluster("C").setBrokerName("broker-a"))
             .setMaster(1)
             .setMasterEpoch(4)
             .addAllSyncStateSet(List.of(1L, 2L, 3L))
             .addReplicas(
-                    ReplicaDetails.newBuilder().setBrokerId(1).setAlive(true).setAgent(true))
-            .addReplicas(ReplicaDetails.newBuilder()
+                    ReplicaStatus.newBuilder().setBrokerId(1).setAlive(true).setAgent(true))
+            .addReplicas(ReplicaStatus.newBuilder()
                     .setBrokerId(2)
                     .setAlive(true)
                     .setLagKnown(true)
                     .setLagBytes(70)
                     .setConnectedToMaster(true))
-            .addReplicas(ReplicaDetails.newBuilder().setBrokerId(3).setNotElectable("never heard of"))
+            .addReplicas(ReplicaStatus.newBuilder().setBrokerId(3).setNotElectable("never heard of"))
             .build();
 
-    private volatile GroupDetails group = GROUP;
+    private volatile GroupStatus group = GROUP;
     private volatile long turnsUnfit;
     private final List<SwitchOverRequest> asked = new CopyOnWriteArrayList<>();
     private volatile ServerFrame.Builder reply = FakeController.status(StatusCode.OK, "")
@@ -80,8 +80,8 @@ class SwitchOverCommandTest {
                 asked.get(0));
     }
 
-    private static GroupDetails withSuccessor(long id) {
-        GroupDetails.Builder details = GROUP.toBuilder();
+    private static GroupStatus withSuccessor(long id) {
+        GroupStatus.Builder details = GROUP.toBuilder();
         details.getAssessmentBuilder().addSuccessors(id);
         return details.build();
     }
@@ -131,7 +131,7 @@ class SwitchOverCommandTest {
         assertEquals(List.of(), asked);
     }
 
-    private void assertForeseen(String obstacle, ReplicaDetails.Builder target, String... more) {
+    private void assertForeseen(String obstacle, ReplicaStatus.Builder target, String... more) {
         group = GROUP.toBuilder().setReplicas(1, target).build();
         String[] command = {"group", "switchover", "broker-a", "--to", "2", "--dry-run"};
         String[] all = Stream.concat(Stream.of(command), Stream.of(more)).toArray(String[]::new);
@@ -141,7 +141,7 @@ class SwitchOverCommandTest {
 
     @Test
     void aDryRunForeseesWhatTheLeaderWouldRefuse() {
-        ReplicaDetails ready = GROUP.getReplicas(1);
+        ReplicaStatus ready = GROUP.getReplicas(1);
         assertForeseen("DRAINED", ready.toBuilder().setDrained(true));
         assertForeseen("NOT_CONNECTED", ready.toBuilder().setConnectedToMaster(false));
         assertForeseen("TOO_FAR_BEHIND", ready.toBuilder().setLagBytes((16 << 20) + 1));
@@ -153,7 +153,7 @@ class SwitchOverCommandTest {
 
     @Test
     void aDryRunSaysWhatAMasterWithoutAnAgentMeans() {
-        ReplicaDetails.Builder unmodified = GROUP.getReplicas(0).toBuilder().setAgent(false);
+        ReplicaStatus.Builder unmodified = GROUP.getReplicas(0).toBuilder().setAgent(false);
         group = GROUP.toBuilder().setReplicas(0, unmodified).build();
         assertEquals(4, ctl.run("group", "switchover", "broker-a", "--to", "2", "--dry-run"));
         assertTrue(ctl.errors().contains("NEEDS_AGENT: "), ctl.errors());

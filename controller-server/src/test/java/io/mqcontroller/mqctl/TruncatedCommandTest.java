@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.mqcontroller.proto.controller.ClientFrame;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.TruncatedMessage;
 import io.mqcontroller.proto.controller.TruncationAck;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TruncatedCommandTest {
-    private final GroupDetails.Builder group = GroupFixtures.healthy(2);
+    private final GroupStatus.Builder group = GroupFixtures.healthy(2);
     private final Queue<TruncationResponse.Builder> pages = new ConcurrentLinkedQueue<>();
     private final TruncationResponse.Builder listed =
             TruncationResponse.newBuilder().setComplete(true);

@@ -8,13 +8,13 @@ import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.EventKind;
 import io.mqcontroller.proto.controller.EventsReply;
-import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupName;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.NodeRole;
 import io.mqcontroller.proto.controller.NodeStatusReply;
 import io.mqcontroller.proto.controller.OperatorReply;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.wire.client.FakeController;
@@ -70,15 +70,15 @@ class WatchTest {
         };
     }
 
-    private GroupDetails group() {
+    private GroupStatus group() {
         boolean alive = !(masterDiesAfterTheFirstLook && looks.get() > 1);
-        return GroupDetails.newBuilder()
+        return GroupStatus.newBuilder()
                 .setGroup(GroupName.newBuilder().setCluster("C").setBrokerName("broker-a"))
                 .setMaster(1)
                 .setMasterEpoch(1)
                 .setEverElected(true)
                 .addSyncStateSet(1)
-                .addReplicas(ReplicaDetails.newBuilder().setBrokerId(1).setAlive(alive))
+                .addReplicas(ReplicaStatus.newBuilder().setBrokerId(1).setAlive(alive))
                 .build();
     }
 

@@ -3,7 +3,7 @@ package io.mqcontroller.wire;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mqcontroller.controller.state.Unfitness.Code;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.UnfitCode;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +33,7 @@ class UnfitnessReaderTest {
 
     @Test
     void aCodeOfANewerSenderStillMakesTheReplicaUnfit() {
-        ReplicaDetails replica = ReplicaDetails.newBuilder()
+        ReplicaStatus replica = ReplicaStatus.newBuilder()
                 .setUnfit("why")
                 .setUnfitCodeValue(1_000)
                 .build();
@@ -42,7 +42,7 @@ class UnfitnessReaderTest {
 
     @Test
     void aReplicaWithoutATextIsFit() {
-        assertEquals(Optional.empty(), UnfitnessReader.read(ReplicaDetails.getDefaultInstance()));
+        assertEquals(Optional.empty(), UnfitnessReader.read(ReplicaStatus.getDefaultInstance()));
     }
 
     private static Code codeOf(UnfitCode sent, String text) {

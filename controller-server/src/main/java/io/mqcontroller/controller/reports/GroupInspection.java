@@ -44,9 +44,9 @@ import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.Assessment;
 import io.mqcontroller.proto.controller.ElectionForecast;
 import io.mqcontroller.proto.controller.Eligibility;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.UnfitCode;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -219,10 +219,10 @@ public final class GroupInspection {
                         leaseMs);
     }
 
-    private GroupDetails.Builder details(BrokerGroup group, ClusterMetadata state, GroupQuery query) {
+    private GroupStatus.Builder details(BrokerGroup group, ClusterMetadata state, GroupQuery query) {
         GroupAssessment assessment = assessor.assess(group);
         Explanation trouble = whyNoMaster(group, assessment.live());
-        GroupDetails.Builder message = GroupDetails.newBuilder()
+        GroupStatus.Builder message = GroupStatus.newBuilder()
                 .setGroup(StateMessages.of(group.key()))
                 .setMaster(id(group.master()))
                 .setMasterEpoch(group.masterEpoch())
@@ -256,7 +256,7 @@ public final class GroupInspection {
         return message;
     }
 
-    private ReplicaDetails.Builder details(GroupAssessment assessment, Replica replica) {
+    private ReplicaStatus.Builder details(GroupAssessment assessment, Replica replica) {
         BrokerGroup group = assessment.group();
         BrokerId id = replica.id();
         ReplicaKey key = new ReplicaKey(group.key(), id);
@@ -266,7 +266,7 @@ public final class GroupInspection {
         Optional<Unfitness> unfitness = assessment.unfitnessOf(id);
         String unfit = Unfitness.textOf(unfitness);
         Explanation notInSync = whyNotInSync(group, id, report.alive(), unfit);
-        ReplicaDetails.Builder message = ReplicaDetails.newBuilder()
+        ReplicaStatus.Builder message = ReplicaStatus.newBuilder()
                 .setBrokerId(id.value())
                 .setAddress(replica.address())
                 .setHaAddress(life.haAddress())
@@ -314,7 +314,7 @@ public final class GroupInspection {
         return message;
     }
 
-    private static void addStatus(ReplicaDetails.Builder message, AgentStatus status) {
+    private static void addStatus(ReplicaStatus.Builder message, AgentStatus status) {
         message.setLeaseRemainingMs(status.getLeaseRemainingMs())
                 .setFencings(status.getFencings())
                 .setServesTruncations(message.getAlive() && status.hasTruncations())

@@ -2,8 +2,8 @@ package io.mqcontroller.mqctl.doctor;
 
 import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.group.Groups;
-import io.mqcontroller.proto.controller.GroupDetails;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.wire.tls.Certificates;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,9 +36,9 @@ final class CertificateExpiries {
         }
     }
 
-    void addBrokers(List<GroupDetails> groups) {
-        for (GroupDetails group : groups) {
-            for (ReplicaDetails replica : group.getReplicasList()) {
+    void addBrokers(List<GroupStatus> groups) {
+        for (GroupStatus group : groups) {
+            for (ReplicaStatus replica : group.getReplicasList()) {
                 add(
                         "replica " + replica.getBrokerId() + " of " + Groups.name(group.getGroup()),
                         replica.getCertificateExpiryMs());

@@ -2,7 +2,7 @@ package io.mqcontroller.mqctl.doctor;
 
 import io.mqcontroller.proto.controller.ConnectedClients;
 import io.mqcontroller.proto.controller.ConnectionCount;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.shared.text.Plural;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Warns of the brokers' clients that use no TLS, or that prolong a failover. */
 @NullMarked
-record ClientRisks(List<GroupDetails> groups) {
+record ClientRisks(List<GroupStatus> groups) {
     List<Finding> findings() {
         List<Finding> findings = new ArrayList<>();
         describe(ConnectedClients::getWithoutTls, "without TLS")

@@ -9,7 +9,7 @@ import io.mqcontroller.mqctl.node.ClusterStatus;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.DiagnosticsRequest;
 import io.mqcontroller.proto.controller.DiagnosticsText;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.OperatorRequest;
 import io.mqcontroller.proto.controller.SecurityReply;
 import io.mqcontroller.proto.controller.SecurityRequest;
@@ -108,7 +108,7 @@ public final class DoctorCommand extends SessionCommand {
 
     private List<Finding> brokers(Controllers controllers, long nowWallMs) {
         try {
-            List<GroupDetails> groups = Groups.all(controllers, "");
+            List<GroupStatus> groups = Groups.all(controllers, "");
             certificates.addBrokers(groups);
             tls.addBrokers(groups);
             brokersHaveCertificates = groups.stream()

@@ -6,9 +6,9 @@ import io.mqcontroller.mqctl.group.status.DurabilityReports;
 import io.mqcontroller.mqctl.group.status.GroupReports;
 import io.mqcontroller.mqctl.group.status.SettingDifferences;
 import io.mqcontroller.mqctl.report.Problems;
-import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupPhase;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.Survival;
 import io.mqcontroller.shared.broker.ClientSettings;
 import java.time.Duration;
@@ -34,7 +34,7 @@ final class GroupRisks {
     private final Map<Finding, List<String>> affected = new LinkedHashMap<>();
 
     /** @param nowWallMs by the leader's clock */
-    GroupRisks(List<GroupDetails> groups, long nowWallMs) {
+    GroupRisks(List<GroupStatus> groups, long nowWallMs) {
         // First, because the operator believes these settings to be effective.
         groups.forEach(this::spelling);
         groups.forEach(this::settings);
@@ -62,23 +62,23 @@ final class GroupRisks {
         return finding.what().equals("durability") && finding.remedy().equals(SEPARATE_HOSTS);
     }
 
-    private void add(GroupDetails group, Finding finding) {
+    private void add(GroupStatus group, Finding finding) {
         affected.computeIfAbsent(finding, same -> new ArrayList<>()).add(Groups.name(group.getGroup()));
     }
 
-    private void spelling(GroupDetails group) {
+    private void spelling(GroupStatus group) {
         for (String warning : DurabilityReports.warnings(group)) {
             add(group, Finding.warn("misspelt setting", warning, "correct broker.conf, and restart the broker"));
         }
     }
 
-    private void settings(GroupDetails group) {
+    private void settings(GroupStatus group) {
         SettingDifferences.in(group)
                 .values()
                 .forEach(difference -> add(group, Finding.warn("settings", difference, SettingDifferences.REMEDY)));
     }
 
-    private void phase(GroupDetails group) {
+    private void phase(GroupStatus group) {
         if (group.hasLifecycle()) {
             boolean adding = group.getLifecycle().getPhase() == GroupPhase.GROUP_PHASE_ADDING;
             add(
@@ -91,7 +91,7 @@ final class GroupRisks {
         }
     }
 
-    private void durability(GroupDetails group) {
+    private void durability(GroupStatus group) {
         List<Survival> verdicts = group.getSurvivesList();
         String found =
                 verdicts.stream().map(DurabilityReports::verdict).collect(Collectors.joining(", ", "survives ", ""));
@@ -127,7 +127,7 @@ final class GroupRisks {
         }
     }
 
-    private void retention(GroupDetails group) {
+    private void retention(GroupStatus group) {
         group.getReplicasList().stream()
                 .map(replica -> new ClientSettings(replica.getDurability().getClientSettingsMap()))
                 .filter(settings -> settings.get("timerWheelEnable").equals("true"))
@@ -156,7 +156,7 @@ final class GroupRisks {
     }
 
     /** Any replica but a learner can be the master that fails, so the least prepared one counts. */
-    private void clientPauses(GroupDetails group) {
+    private void clientPauses(GroupStatus group) {
         List<List<String>> replicas = group.getReplicasList().stream()
                 // An agent that is down reports nothing.
                 .filter(replica -> !replica.getLearner() && (replica.getAlive() || !replica.getAgent()))
@@ -187,10 +187,10 @@ final class GroupRisks {
                                 "set killFrozenBroker = true, keep the companion on, and let a supervisor restart the broker"));
     }
 
-    private void placement(GroupDetails group) {
+    private void placement(GroupStatus group) {
         Set<String> hosts = new HashSet<>();
         Set<String> shared = new TreeSet<>();
-        for (ReplicaDetails replica : group.getReplicasList()) {
+        for (ReplicaStatus replica : group.getReplicasList()) {
             String host = GroupReports.machineOf(replica);
             if (!replica.getLearner() && !hosts.add(host.toLowerCase(Locale.ROOT))) {
                 shared.add(host);
@@ -200,8 +200,8 @@ final class GroupRisks {
                 host -> add(group, Finding.warn("placement", "several replicas run on " + host, SEPARATE_HOSTS)));
     }
 
-    private void drains(GroupDetails group, long nowWallMs) {
-        for (ReplicaDetails replica : group.getReplicasList()) {
+    private void drains(GroupStatus group, long nowWallMs) {
+        for (ReplicaStatus replica : group.getReplicasList()) {
             long sinceMs = replica.getDrainedAtWallMs();
             if (replica.getDrained() && (sinceMs == 0 || nowWallMs - sinceMs >= FORGOTTEN_DRAIN_MS)) {
                 add(
@@ -216,7 +216,7 @@ final class GroupRisks {
         }
     }
 
-    private void flapping(GroupDetails group) {
+    private void flapping(GroupStatus group) {
         if (group.getFlapping().getFlapping()) {
             add(
                     group,

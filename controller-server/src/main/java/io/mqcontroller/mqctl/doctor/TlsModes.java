@@ -1,9 +1,9 @@
 package io.mqcontroller.mqctl.doctor;
 
 import io.mqcontroller.mqctl.group.status.ReplicationLinks;
-import io.mqcontroller.proto.controller.GroupDetails;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.ReplicaHealth;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -55,10 +55,10 @@ final class TlsModes {
         }
     }
 
-    void addBrokers(List<GroupDetails> groups) {
+    void addBrokers(List<GroupStatus> groups) {
         replication = groups.stream().map(ReplicationLinks::new).toList();
-        for (GroupDetails group : groups) {
-            for (ReplicaDetails replica : group.getReplicasList()) {
+        for (GroupStatus group : groups) {
+            for (ReplicaStatus replica : group.getReplicasList()) {
                 ReplicaHealth health = replica.getHealth();
                 add(
                         Port.BROKER,

@@ -4,14 +4,14 @@ import io.mqcontroller.proto.controller.AnnounceRequest;
 import io.mqcontroller.proto.controller.AssessmentOptions;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.Eligibility;
-import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.GroupPhase;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.GroupsRequest;
 import io.mqcontroller.proto.controller.OperatorRequest;
 import io.mqcontroller.proto.controller.Procedure;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.ExitCode;
@@ -32,7 +32,7 @@ public final class Groups {
     private Groups() {}
 
     /** All groups, a page at a time. */
-    public static List<GroupDetails> all(Controllers controllers, String cluster) throws CallException {
+    public static List<GroupStatus> all(Controllers controllers, String cluster) throws CallException {
         return listing(controllers, cluster).getGroupsList();
     }
 
@@ -73,12 +73,12 @@ public final class Groups {
      *
      * @throws CallException if there is none, or if it could be several
      */
-    public static GroupDetails named(Controllers controllers, String name) throws CallException {
+    public static GroupStatus named(Controllers controllers, String name) throws CallException {
         return named(controllers, name, AssessmentOptions.getDefaultInstance());
     }
 
     /** The named group, assessed for a switchover or an election with these options. */
-    public static GroupDetails named(Controllers controllers, String name, AssessmentOptions options)
+    public static GroupStatus named(Controllers controllers, String name, AssessmentOptions options)
             throws CallException {
         GroupsReply found = ask(controllers, requestFor(name).setOptions(options));
         if (found.getGroupsCount() == 0) {
@@ -94,7 +94,7 @@ public final class Groups {
                             + "\"mqctl group list\" lists all groups");
         }
         requireOne(
-                name, found.getGroupsList().stream().map(GroupDetails::getGroup).toList());
+                name, found.getGroupsList().stream().map(GroupStatus::getGroup).toList());
         return found.getGroups(0);
     }
 
@@ -124,7 +124,7 @@ public final class Groups {
         return group.getCluster() + "/" + group.getBrokerName();
     }
 
-    public static Eligibility eligibility(GroupDetails group, long id) throws CallException {
+    public static Eligibility eligibility(GroupStatus group, long id) throws CallException {
         if (!group.getAssessment().containsReplicas(id)) {
             throw new CallException(ExitCode.PRECONDITION, unknownReplica(group, id));
         }
@@ -132,7 +132,7 @@ public final class Groups {
     }
 
     /** The leader's reasons for rejecting a switchover to the selected slaves. */
-    public static String switchoverObstacles(GroupDetails group, Predicate<ReplicaDetails> selected) {
+    public static String switchoverObstacles(GroupStatus group, Predicate<ReplicaStatus> selected) {
         return group.getReplicasList().stream()
                 .filter(selected.and(replica -> replica.getBrokerId() != group.getMaster()))
                 .map(replica -> group.getAssessment()
@@ -142,18 +142,18 @@ public final class Groups {
                 .collect(Collectors.joining("; "));
     }
 
-    public static ReplicaDetails replica(GroupDetails group, long id) throws CallException {
+    public static ReplicaStatus replica(GroupStatus group, long id) throws CallException {
         return findReplica(group, id)
                 .orElseThrow(() -> new CallException(ExitCode.PRECONDITION, unknownReplica(group, id)));
     }
 
-    public static Optional<ReplicaDetails> findReplica(GroupDetails group, long id) {
+    public static Optional<ReplicaStatus> findReplica(GroupStatus group, long id) {
         return group.getReplicasList().stream()
                 .filter(replica -> replica.getBrokerId() == id)
                 .findFirst();
     }
 
-    private static String unknownReplica(GroupDetails group, long id) {
+    private static String unknownReplica(GroupStatus group, long id) {
         String name = name(group.getGroup());
         return "replica " + id + " is not registered; \"mqctl group describe " + name + "\" lists the replicas";
     }
@@ -169,7 +169,7 @@ public final class Groups {
     }
 
     private static GroupsReply ask(Controllers controllers, GroupsRequest.Builder request) throws CallException {
-        List<GroupDetails> all = new ArrayList<>();
+        List<GroupStatus> all = new ArrayList<>();
         while (true) {
             GroupsReply page = page(controllers, request);
             all.addAll(page.getGroupsList());

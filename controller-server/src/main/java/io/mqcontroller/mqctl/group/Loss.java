@@ -6,7 +6,7 @@ import io.mqcontroller.mqctl.report.Problems;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
 import io.mqcontroller.mqctl.report.Units;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.MessageLoss;
 import io.mqcontroller.proto.controller.TruncatedTopic;
 import io.mqcontroller.proto.controller.TruncationAck;
@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Describes one estimated or counted loss of a group. */
-public record Loss(GroupDetails group, MessageLoss details) {
+public record Loss(GroupStatus group, MessageLoss details) {
 
     private static final JsonView<MessageLoss> LOSS = JsonView.of(MessageLoss.getDefaultInstance())
             .rename("brokerId", "replica")
@@ -36,12 +36,12 @@ public record Loss(GroupDetails group, MessageLoss details) {
             .omit("id", "truncatedAtWallMs", "fromOffset", "firstEpoch", "lastEpoch", "bytes", "internalRecords")
             .omit("acknowledged", "state");
     /** The losses that the controllers have recorded. */
-    public static List<Loss> recordedIn(GroupDetails group) {
+    public static List<Loss> recordedIn(GroupStatus group) {
         return group.getLossesList().stream().map(loss -> new Loss(group, loss)).toList();
     }
 
     /** A saved tail that only its agent knows, because heartbeats report a limited number. */
-    public static Loss unrecorded(GroupDetails group, long brokerId, TruncationSummary tail) {
+    public static Loss unrecorded(GroupStatus group, long brokerId, TruncationSummary tail) {
         boolean harmless = tail.getAcknowledged() == TruncationAck.TRUNCATION_ACK_NEVER
                 || tail.getMessages() == 0 && tail.getUnreadableBytes() == 0;
         String state = switch (tail.getState()) {

@@ -2,8 +2,8 @@ package io.mqcontroller.mqctl.group;
 
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Units;
-import io.mqcontroller.proto.controller.GroupDetails;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.StartingBroker;
 import io.mqcontroller.proto.controller.WorkProgress;
 import java.util.List;
@@ -16,8 +16,8 @@ import org.jspecify.annotations.NullMarked;
 public final class WorkReports {
     private WorkReports() {}
 
-    public static void addTo(Report report, GroupDetails group) {
-        for (ReplicaDetails replica : group.getReplicasList()) {
+    public static void addTo(Report report, GroupStatus group) {
+        for (ReplicaStatus replica : group.getReplicasList()) {
             catchUp(replica).ifPresent(report::line);
             replica.getWorkList().stream()
                     .filter(step -> !step.getCatchesUp())
@@ -27,7 +27,7 @@ public final class WorkReports {
     }
 
     /** The steps that keep a replica from serving as master, with one estimate for all. */
-    public static Optional<String> catchUp(ReplicaDetails replica) {
+    public static Optional<String> catchUp(ReplicaStatus replica) {
         List<WorkProgress> steps = replica.getWorkList().stream()
                 .filter(WorkProgress::getCatchesUp)
                 .toList();

@@ -5,8 +5,8 @@ import io.mqcontroller.mqctl.group.Loss;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Pauses;
-import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupProblems;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.ExitCode;
@@ -33,7 +33,7 @@ final class IncidentLines {
         List<Cell> others = new ArrayList<>();
         try {
             for (String name : names) {
-                GroupDetails group = Groups.named(controllers, name);
+                GroupStatus group = Groups.named(controllers, name);
                 Loss.recordedIn(group).stream()
                         .filter(Loss::isOpen)
                         .findFirst()

@@ -12,9 +12,9 @@ import io.mqcontroller.proto.controller.DrainReply;
 import io.mqcontroller.proto.controller.DrainRequest;
 import io.mqcontroller.proto.controller.DrainedReplica;
 import io.mqcontroller.proto.controller.EventKind;
-import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupName;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.shared.net.Addresses;
 import io.mqcontroller.shared.text.Plural;
 import io.mqcontroller.wire.client.CallException;
@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 
 /** The brokers of one machine, or a single broker, as one step of a roll. */
 final class BrokerTarget implements RollTarget {
-    private record Replica(GroupDetails group, ReplicaDetails details) {
+    private record Replica(GroupStatus group, ReplicaStatus details) {
         String name() {
             return "broker " + details.getBrokerId() + " of " + Groups.name(group.getGroup());
         }
@@ -80,7 +80,7 @@ final class BrokerTarget implements RollTarget {
                 .toList();
     }
 
-    private static Stream<Replica> replicasOf(List<GroupDetails> groups) {
+    private static Stream<Replica> replicasOf(List<GroupStatus> groups) {
         return groups.stream()
                 .flatMap(group -> group.getReplicasList().stream().map(details -> new Replica(group, details)));
     }
@@ -109,7 +109,7 @@ final class BrokerTarget implements RollTarget {
     public List<String> obstacles() {
         List<String> obstacles = new ArrayList<>();
         for (Replica replica : planned) {
-            ReplicaDetails details = replica.details();
+            ReplicaStatus details = replica.details();
             if (details.getDrained()) {
                 obstacles.add(replica.name() + " is already drained; finish that maintenance, and undrain it");
             } else if (!details.getAlive()) {
@@ -136,7 +136,7 @@ final class BrokerTarget implements RollTarget {
                 .toList();
     }
 
-    private Optional<String> whyNoWrites(GroupDetails group) {
+    private Optional<String> whyNoWrites(GroupStatus group) {
         if (!others(group).hasMinimum()) {
             return Optional.of("it needs " + Plural.count(others(group).required(), "in-sync replica")
                     + ", and would have " + remaining(group));
@@ -147,38 +147,38 @@ final class BrokerTarget implements RollTarget {
     }
 
     /** No switchover goes to such a replica, so the master keeps its role until it stops. */
-    private boolean areOthersReadOnly(GroupDetails group) {
+    private boolean areOthersReadOnly(GroupStatus group) {
         return group.getReplicasList().stream()
                 .filter(replica -> !replica.getLearner() && !includes(group, replica))
                 .allMatch(GroupCheck::isReadOnlySlave);
     }
 
     /** Counts replicas that are down as well, because the roll waits for them before this step. */
-    private Survivors others(GroupDetails group) {
+    private Survivors others(GroupStatus group) {
         return GroupReports.withOnly(group, replica -> !replica.getLearner() && !includes(group, replica));
     }
 
-    private int remaining(GroupDetails group) {
+    private int remaining(GroupStatus group) {
         return others(group).members().size();
     }
 
-    private boolean includes(GroupDetails group, ReplicaDetails replica) {
+    private boolean includes(GroupStatus group, ReplicaStatus replica) {
         return planned.stream()
                 .anyMatch(own -> own.details().getBrokerId() == replica.getBrokerId()
                         && own.group().getGroup().equals(group.getGroup()));
     }
 
-    private List<GroupDetails> groups() throws CallException {
+    private List<GroupStatus> groups() throws CallException {
         return Groups.all(controllers, "").stream()
                 .filter(group -> watched.contains(group.getGroup()))
                 .toList();
     }
 
-    private Stream<Replica> ownAmong(List<GroupDetails> groups) {
+    private Stream<Replica> ownAmong(List<GroupStatus> groups) {
         return replicasOf(groups).filter(replica -> includes(replica.group(), replica.details()));
     }
 
-    private static Stream<String> troubles(GroupDetails group, Predicate<ReplicaDetails> selected) {
+    private static Stream<String> troubles(GroupStatus group, Predicate<ReplicaStatus> selected) {
         return GroupCheck.OF_ROLL.troublesOf(group, selected).stream()
                 .map(trouble -> Groups.name(group.getGroup()) + ": " + trouble);
     }
@@ -192,8 +192,8 @@ final class BrokerTarget implements RollTarget {
     }
 
     /** A group whose downtime was allowed rejects writes while this target is down, which must not stop a resumed roll. */
-    private Stream<String> troublesOfOthers(GroupDetails group) {
-        Predicate<ReplicaDetails> others = replica -> !includes(group, replica);
+    private Stream<String> troublesOfOthers(GroupStatus group) {
+        Predicate<ReplicaStatus> others = replica -> !includes(group, replica);
         if (!others(group).hasMinimum() && GroupReports.has(group, Reason.TOO_FEW_IN_SYNC)) {
             return GroupCheck.OF_ROLL.troublesOfReplicas(group, others).stream()
                     .map(trouble -> Groups.name(group.getGroup()) + ": " + trouble);
@@ -261,7 +261,7 @@ final class BrokerTarget implements RollTarget {
 
     @Override
     public Optional<String> checkRecovered() throws CallException {
-        List<GroupDetails> groups = groups();
+        List<GroupStatus> groups = groups();
         Stream<String> unfit = ownAmong(groups)
                 .filter(replica -> !replica.details().getLearner()
                         && !replica.details().getUnfit().isEmpty()

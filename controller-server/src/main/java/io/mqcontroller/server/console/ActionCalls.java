@@ -12,7 +12,7 @@ import io.mqcontroller.controller.api.Drained;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.history.OperatorActions;
 import io.mqcontroller.controller.state.BrokerId;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.server.http.HttpCall.Request;
 import io.mqcontroller.server.http.HttpPage.Answer;
@@ -133,7 +133,7 @@ final class ActionCalls {
         });
     }
 
-    private static boolean hasLivingMaster(GroupDetails group) {
+    private static boolean hasLivingMaster(GroupStatus group) {
         return group.getReplicasList().stream()
                 .anyMatch(replica -> replica.getBrokerId() == group.getMaster() && replica.getAlive());
     }

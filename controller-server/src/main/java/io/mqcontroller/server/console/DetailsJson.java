@@ -3,11 +3,11 @@ package io.mqcontroller.server.console;
 import io.mqcontroller.proto.controller.AgentRole;
 import io.mqcontroller.proto.controller.DurabilitySettings;
 import io.mqcontroller.proto.controller.Flapping;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.LagSource;
 import io.mqcontroller.proto.controller.MessageLoss;
 import io.mqcontroller.proto.controller.Reason;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.SlaveLag;
 import io.mqcontroller.proto.controller.TruncatedTopic;
 import io.mqcontroller.proto.controller.TruncationSummary;
@@ -57,7 +57,7 @@ final class DetailsJson {
                     lag -> lag.getSource() == LagSource.CONNECTED || lag.getSource() == LagSource.NOT_CONNECTED,
                     "connected");
 
-    private static final JsonView<ReplicaDetails> REPLICA = JsonView.of(ReplicaDetails.getDefaultInstance())
+    private static final JsonView<ReplicaStatus> REPLICA = JsonView.of(ReplicaStatus.getDefaultInstance())
             .rename("brokerId", "id")
             .absentIfEmpty("health", "clockSkewMs")
             .rename("durability", "settings")
@@ -67,8 +67,8 @@ final class DetailsJson {
             .set("notInSyncReason", replica -> fields(replica.getNotInSyncReason()))
             .absentUnless(replica -> isGiven(replica.getNotElectableReason()), "notElectableReason")
             .absentUnless(replica -> isGiven(replica.getNotInSyncReason()), "notInSyncReason")
-            .absentUnless(ReplicaDetails::hasDurability, "settings", "settingWarnings")
-            .absentUnless(ReplicaDetails::hasMinOffset, "minOffset", "lacksBacklog")
+            .absentUnless(ReplicaStatus::hasDurability, "settings", "settingWarnings")
+            .absentUnless(ReplicaStatus::hasMinOffset, "minOffset", "lacksBacklog")
             .absentUnless(
                     replica -> replica.getRole() != AgentRole.AGENT_ROLE_UNSPECIFIED,
                     "role",
@@ -87,8 +87,8 @@ final class DetailsJson {
             .omit("zone", "unfit", "rejectedCopies", "cutOff", "logComparison", "knownMaxOffset", "servesTruncations")
             .omit("brokerVersion", "brokerVersionWarning", "registeredMs", "certificateExpiryMs", "work", "unfitCode");
 
-    private static final JsonView<GroupDetails> GROUP = JsonView.of(GroupDetails.getDefaultInstance())
-            .group("name", GroupDetails::getGroup)
+    private static final JsonView<GroupStatus> GROUP = JsonView.of(GroupStatus.getDefaultInstance())
+            .group("name", GroupStatus::getGroup)
             .set(
                     "replicas",
                     group -> group.getReplicasList().stream()
@@ -115,11 +115,11 @@ final class DetailsJson {
 
     private DetailsJson() {}
 
-    static byte[] of(GroupDetails details) {
+    static byte[] of(GroupStatus details) {
         return ConsoleJson.bytes(json -> Fields.write(json, GROUP.fields(details)));
     }
 
-    private static Map<String, @Nullable Object> fields(ReplicaDetails replica) {
+    private static Map<String, @Nullable Object> fields(ReplicaStatus replica) {
         Map<String, @Nullable Object> fields = REPLICA.fields(replica);
         fields.putAll(LAG.fields(replica.getLag()));
         return fields;

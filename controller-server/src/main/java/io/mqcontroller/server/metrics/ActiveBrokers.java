@@ -6,7 +6,7 @@ import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.reports.StateMessages;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.proto.controller.GroupsReply;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -51,7 +51,7 @@ public final class ActiveBrokers implements Supplier<SortedMap<GroupKey, Integer
         page.getGroupsList()
                 .forEach(details ->
                         found.put(StateMessages.keyOf(details.getGroup()), (int) details.getReplicasList().stream()
-                                .filter(ReplicaDetails::getAlive)
+                                .filter(ReplicaStatus::getAlive)
                                 .count()));
         if (page.getMore()) {
             ask(Optional.of(found.lastKey()), found);

@@ -30,7 +30,7 @@ import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ElectionReason;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Refusal;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.node.ReadResult;
@@ -326,7 +326,7 @@ public final class CoreHarness {
         return core.state().metadata().group(key(name)).orElseThrow();
     }
 
-    GroupDetails details(String name) {
+    GroupStatus details(String name) {
         return groups(name, GroupAssessment.Options.DEFAULT).getGroups(0);
     }
 

@@ -11,9 +11,9 @@ import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.proto.controller.AgentRole;
 import io.mqcontroller.proto.controller.AgentStatus;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -36,7 +36,7 @@ class GroupInspectionTest {
                 .build();
         agent.beat();
 
-        ReplicaDetails replica = h.details("g").getReplicas(0);
+        ReplicaStatus replica = h.details("g").getReplicas(0);
 
         assertEquals("5.6.0", replica.getBrokerVersion());
         assertEquals("Untested.", replica.getBrokerVersionWarning());
@@ -47,10 +47,10 @@ class GroupInspectionTest {
         h.group("g", 2);
         h.pass(1_500);
 
-        GroupDetails found = h.details("g");
+        GroupStatus found = h.details("g");
 
         assertEquals("", found.getTrouble());
-        for (ReplicaDetails replica : found.getReplicasList()) {
+        for (ReplicaStatus replica : found.getReplicasList()) {
             assertTrue(replica.getAlive());
             assertTrue(replica.getSilentMs() <= 1_000, replica.toString());
             assertEquals(List.of(CoreHarness.SELF.value()), replica.getHeardThroughList());
@@ -74,7 +74,7 @@ class GroupInspectionTest {
         h.kill(h.broker("g", 1));
         h.pass(1_000);
 
-        GroupDetails found = h.details("g");
+        GroupStatus found = h.details("g");
 
         assertTrue(found.getTrouble().contains("SyncStateSet {1, 2} is dead"), found.getTrouble());
         assertTrue(found.getReplicas(0).getNotElectable().startsWith("no heartbeat for"), found.toString());

@@ -13,8 +13,8 @@ import io.mqcontroller.proto.controller.FailedAddress;
 import io.mqcontroller.proto.controller.HeldFiles;
 import io.mqcontroller.proto.controller.OverdueAges;
 import io.mqcontroller.proto.controller.PullCounts;
-import io.mqcontroller.proto.controller.ReplicaDetails;
 import io.mqcontroller.proto.controller.ReplicaHealth;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.SendCounts;
 import io.mqcontroller.proto.controller.UnfitCode;
 import java.util.List;
@@ -136,7 +136,7 @@ class MeasuredHealthTest {
     void aReadOnlySlaveIsStillElectedIfThereIsNoOtherAndIsReported() {
         report(healthy().setReadOnly(true), two, three);
         ctl.expect(0, "group describe g", "no replica could take over", "brokerPermission of replica 2");
-        ReplicaDetails slave = h.details("g").getReplicas(1);
+        ReplicaStatus slave = h.details("g").getReplicas(1);
         assertEquals(UnfitCode.UNFIT_READ_ONLY, slave.getUnfitCode());
         assertEquals("the brokerPermission of replica 2 forbids writes", slave.getUnfit());
         one.kill();

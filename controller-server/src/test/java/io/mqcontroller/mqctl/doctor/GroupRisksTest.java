@@ -3,7 +3,7 @@ package io.mqcontroller.mqctl.doctor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -11,21 +11,21 @@ import org.junit.jupiter.api.Test;
 class GroupRisksTest {
     private static final long NOW_MS = 100_000_000;
 
-    private static GroupDetails.Builder safe() {
-        GroupDetails.Builder group = GroupDetails.newBuilder();
+    private static GroupStatus.Builder safe() {
+        GroupStatus.Builder group = GroupStatus.newBuilder();
         group.addReplicasBuilder().setBrokerId(1).setAddress("h1:1");
         group.addReplicasBuilder().setBrokerId(2).setAddress("h2:1");
         group.addSurvivesBuilder().setFailure("POWER_CUT").setVerdict("YES");
         return group;
     }
 
-    private static List<Finding> findings(GroupDetails.Builder group) {
+    private static List<Finding> findings(GroupStatus.Builder group) {
         return new GroupRisks(Collections.nCopies(7, group.build()), NOW_MS).findings();
     }
 
     @Test
     void aSafeGroupUnderMaintenanceHasNoWarning() {
-        GroupDetails.Builder group = safe();
+        GroupStatus.Builder group = safe();
         group.getReplicasBuilder(0).setDrained(true).setDrainedAtWallMs(NOW_MS - 60_000);
         assertEquals(
                 List.of(true, true),
@@ -34,7 +34,7 @@ class GroupRisksTest {
 
     @Test
     void theLeastPreparedReplicaDecidesThePauseOfClients() {
-        GroupDetails.Builder group = safe();
+        GroupStatus.Builder group = safe();
         group.getReplicasBuilder(0)
                 .getDurabilityBuilder()
                 .addClientFailover("killFrozenBroker")
@@ -55,7 +55,7 @@ class GroupRisksTest {
 
     @Test
     void aRetentionBelowTheWaitOfTimedMessagesIsAWarning() {
-        GroupDetails.Builder group = safe();
+        GroupStatus.Builder group = safe();
         var reported = group.getReplicasBuilder(1).getDurabilityBuilder();
         reported.putClientSettings("fileReservedTime", "48");
         assertTrue(findings(group).stream().allMatch(Finding::isWell));
@@ -75,7 +75,7 @@ class GroupRisksTest {
 
     @Test
     void eachRiskIsOneWarningThatFailsOnlyAStrictCheck() {
-        GroupDetails.Builder group = safe();
+        GroupStatus.Builder group = safe();
         group.getSurvivesBuilder(0).setVerdict("NO").addSettings("flushDiskType = SYNC_FLUSH");
         group.getFlappingBuilder().setFlapping(true);
         group.getReplicasBuilder(1)

@@ -13,12 +13,12 @@ import io.mqcontroller.proto.controller.DiagnosticsText;
 import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.EventKind;
 import io.mqcontroller.proto.controller.EventsReply;
-import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupName;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.LogLevelReply;
 import io.mqcontroller.proto.controller.OperatorReply;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.SnapshotReply;
 import io.mqcontroller.proto.controller.StateHashReply;
 import java.io.IOException;
@@ -37,7 +37,7 @@ class OperatorGoldenTest {
         return OperatorReply.newBuilder()
                 .setGroups(GroupsReply.newBuilder()
                         .setMore(true)
-                        .addGroups(GroupDetails.newBuilder()
+                        .addGroups(GroupStatus.newBuilder()
                                 .setGroup(GROUP)
                                 .setMaster(1)
                                 .setMasterEpoch(4)
@@ -47,7 +47,7 @@ class OperatorGoldenTest {
                                 .setLeaseLeftMs(11)
                                 .setLeaseGivenBack(true)
                                 .setTrouble("what")
-                                .addReplicas(ReplicaDetails.newBuilder()
+                                .addReplicas(ReplicaStatus.newBuilder()
                                         .setBrokerId(2)
                                         .setAddress("a:1")
                                         .setHaAddress("a:2")

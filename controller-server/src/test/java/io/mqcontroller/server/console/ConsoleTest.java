@@ -15,7 +15,7 @@ import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.SampleLosses;
 import io.mqcontroller.controller.state.Survival;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.server.remoting.FakeControllerService;
 import java.io.ByteArrayInputStream;
@@ -216,7 +216,7 @@ class ConsoleTest {
     void oneGroupIsAskedOfTheLeader() throws Exception {
         assertEquals(400, get("/api/v1/group?cluster=C").statusCode());
         cluster.service.next = CompletableFuture.completedFuture(new Reply.Done<>(GroupsReply.newBuilder()
-                .addGroups(GroupDetails.newBuilder()
+                .addGroups(GroupStatus.newBuilder()
                         .setGroup(StateMessages.of(FakeControllerService.KEY))
                         .setLeaseLeftMs(1_500)
                         .setTrouble("its <b>master</b>")
@@ -274,7 +274,7 @@ class ConsoleTest {
 
     @Test
     void theDetailsHaveLossesVerdictsAndFlapping() throws Exception {
-        GroupDetails.Builder details = GroupDetails.newBuilder()
+        GroupStatus.Builder details = GroupStatus.newBuilder()
                 .addLosses(StateMessages.of(SampleLosses.withCountedLoss(FakeControllerService.GROUP)
                         .losses()
                         .get(0)))

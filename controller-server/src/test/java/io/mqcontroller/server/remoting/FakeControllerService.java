@@ -18,9 +18,9 @@ import io.mqcontroller.controller.state.LogMark;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.controller.state.SyncStateSet;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -85,11 +85,11 @@ public final class FakeControllerService implements ControllerService {
     }
 
     /** All of {@link #GROUP}, whose master is alive. */
-    public static GroupDetails details() {
-        return GroupDetails.newBuilder()
+    public static GroupStatus details() {
+        return GroupStatus.newBuilder()
                 .setGroup(StateMessages.of(KEY))
                 .setMaster(1)
-                .addReplicas(ReplicaDetails.newBuilder().setBrokerId(1).setAlive(true))
+                .addReplicas(ReplicaStatus.newBuilder().setBrokerId(1).setAlive(true))
                 .build();
     }
 

@@ -7,10 +7,10 @@ import io.mqcontroller.proto.controller.AssessmentOptions;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ElectionForecast;
 import io.mqcontroller.proto.controller.Eligibility;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.LagSource;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.SlaveLag;
 import java.util.Comparator;
@@ -32,8 +32,8 @@ public final class FakeReports {
     }
 
     /** Leaves each part alone that the test has set. */
-    public static GroupDetails complete(GroupDetails given, AssessmentOptions options) {
-        GroupDetails.Builder group = given.toBuilder();
+    public static GroupStatus complete(GroupStatus given, AssessmentOptions options) {
+        GroupStatus.Builder group = given.toBuilder();
         if (!given.hasReplicaProblem()
                 && given.hasProblem()
                 && Reason.of(given.getProblem().getCode())
@@ -47,7 +47,7 @@ public final class FakeReports {
         return assessed(group.build(), options);
     }
 
-    private static SlaveLag.Builder lagOf(GroupDetails group, ReplicaDetails replica) {
+    private static SlaveLag.Builder lagOf(GroupStatus group, ReplicaStatus replica) {
         if (replica.getLagKnown()) {
             return SlaveLag.newBuilder()
                     .setBytes(replica.getLagBytes())
@@ -61,17 +61,17 @@ public final class FakeReports {
         return lag;
     }
 
-    private static Optional<ReplicaDetails> masterOf(GroupDetails group) {
+    private static Optional<ReplicaStatus> masterOf(GroupStatus group) {
         return group.getReplicasList().stream()
                 .filter(replica -> replica.getBrokerId() == group.getMaster())
                 .findFirst();
     }
 
-    private static boolean hasLiveMaster(GroupDetails group) {
-        return masterOf(group).filter(ReplicaDetails::getAlive).isPresent();
+    private static boolean hasLiveMaster(GroupStatus group) {
+        return masterOf(group).filter(ReplicaStatus::getAlive).isPresent();
     }
 
-    private static GroupDetails assessed(GroupDetails group, AssessmentOptions options) {
+    private static GroupStatus assessed(GroupStatus group, AssessmentOptions options) {
         if (group.hasAssessment()) {
             return group;
         }
@@ -80,14 +80,14 @@ public final class FakeReports {
                 .setAcceptsWrites(hasLiveMaster(group) && !problem.equals("MASTER_NOT_CONFIRMED"));
         if (!problem.isEmpty()) {
             result.addProblems(problem);
-        } else if (!group.getReplicasList().stream().allMatch(ReplicaDetails::getAlive)) {
+        } else if (!group.getReplicasList().stream().allMatch(ReplicaStatus::getAlive)) {
             result.addProblems("REPLICA_DEAD");
         } else if (group.getReplicasList().stream()
                 .anyMatch(replica -> !replica.getLearner() && !isMember(group, replica))) {
             result.addProblems("REPLICA_NOT_IN_SYNC");
         }
         result.getOpenElectionBuilder().setObstacle(group.getTrouble()).setWinner(group.getMaster());
-        for (ReplicaDetails replica : group.getReplicasList()) {
+        for (ReplicaStatus replica : group.getReplicasList()) {
             result.putReplicas(
                     replica.getBrokerId(),
                     Eligibility.newBuilder()
@@ -99,23 +99,23 @@ public final class FakeReports {
                 .filter(replica -> replica.getBrokerId() != group.getMaster()
                         && replica.getAlive()
                         && switchover(group, replica, options).isEmpty())
-                .sorted(Comparator.comparing(ReplicaDetails::getLacksBacklog)
+                .sorted(Comparator.comparing(ReplicaStatus::getLacksBacklog)
                         .thenComparing(replica -> !replica.getAgent())
-                        .thenComparingInt(ReplicaDetails::getPriority)
-                        .thenComparingLong(ReplicaDetails::getLagBytes))
+                        .thenComparingInt(ReplicaStatus::getPriority)
+                        .thenComparingLong(ReplicaStatus::getLagBytes))
                 .forEach(replica -> result.addSuccessors(replica.getBrokerId()));
         group.getReplicasList().stream()
                 .filter(replica ->
                         replica.getAlive() && (replica.getNotElectable().isEmpty() || isUnclean(replica)))
-                .max(Comparator.comparing((ReplicaDetails replica) -> replica.getMaxOffset() > 0)
+                .max(Comparator.comparing((ReplicaStatus replica) -> replica.getMaxOffset() > 0)
                         .thenComparing(replica -> !isUnclean(replica))
                         .thenComparingInt(replica -> Math.max(0, replica.getLastEpoch()))
-                        .thenComparingLong(ReplicaDetails::getMaxOffset))
+                        .thenComparingLong(ReplicaStatus::getMaxOffset))
                 .ifPresent(replica -> result.setUncleanSuccessor(replica.getBrokerId()));
         return group.toBuilder().setAssessment(result).build();
     }
 
-    private static String switchover(GroupDetails group, ReplicaDetails replica, AssessmentOptions options) {
+    private static String switchover(GroupStatus group, ReplicaStatus replica, AssessmentOptions options) {
         String who = "replica " + replica.getBrokerId();
         if (replica.getBrokerId() == group.getMaster()) {
             return "";
@@ -130,7 +130,7 @@ public final class FakeReports {
             return "DRAINED: " + who + " is being drained; undrain it first";
         } else if (replica.getLacksBacklog() && !options.getMayLose()) {
             return lacksBacklog(replica);
-        } else if (masterOf(group).filter(ReplicaDetails::getAgent).isEmpty()) {
+        } else if (masterOf(group).filter(ReplicaStatus::getAgent).isEmpty()) {
             return options.getMayLose()
                     ? ""
                     : "NEEDS_AGENT: the master runs without the agent, so messages that only the master has would be lost";
@@ -145,7 +145,7 @@ public final class FakeReports {
                 : "";
     }
 
-    private static ElectionForecast.Builder election(GroupDetails group, ReplicaDetails replica, boolean mayLose) {
+    private static ElectionForecast.Builder election(GroupStatus group, ReplicaStatus replica, boolean mayLose) {
         ElectionForecast.Builder result = ElectionForecast.newBuilder();
         long id = replica.getBrokerId();
         boolean slave = id != group.getMaster();
@@ -164,16 +164,16 @@ public final class FakeReports {
                         || (slave && replica.getLacksBacklog()));
     }
 
-    private static boolean isMember(GroupDetails group, ReplicaDetails replica) {
+    private static boolean isMember(GroupStatus group, ReplicaStatus replica) {
         return group.getSyncStateSetList().contains(replica.getBrokerId());
     }
 
-    private static boolean isUnclean(ReplicaDetails replica) {
+    private static boolean isUnclean(ReplicaStatus replica) {
         return Set.of("NOT_IN_SET", "LOG_LOST")
                 .contains(replica.getNotElectableReason().getCode());
     }
 
-    private static String lacksBacklog(ReplicaDetails replica) {
+    private static String lacksBacklog(ReplicaStatus replica) {
         return "LACKS_BACKLOG: the commit log of replica " + replica.getBrokerId() + " begins at "
                 + replica.getMinOffset()
                 + ", after unconsumed messages that consumers would skip; --may-lose --yes allows the loss";

@@ -9,8 +9,8 @@ import io.mqcontroller.mqctl.group.status.GroupReports;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
 import io.mqcontroller.proto.controller.ClientFrame;
-import io.mqcontroller.proto.controller.GroupDetails;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.SwitchOverRequest;
 import io.mqcontroller.shared.text.Plural;
 import io.mqcontroller.wire.client.CallException;
@@ -45,7 +45,7 @@ public final class Balancer {
 
     /** @param cluster a broker cluster; empty: all groups */
     public Result balance(String cluster) throws CallException {
-        List<GroupDetails> groups = Groups.all(session.controllers(), cluster);
+        List<GroupStatus> groups = Groups.all(session.controllers(), cluster);
         MasterBalance balance = new MasterBalance(groups);
         SortedMap<Place, Integer> before = balance.masters();
         List<Move> plan = balance.plan();
@@ -98,10 +98,10 @@ public final class Balancer {
         }
     }
 
-    private static long drained(List<GroupDetails> groups) {
+    private static long drained(List<GroupStatus> groups) {
         return groups.stream()
                 .flatMap(group -> group.getReplicasList().stream())
-                .filter(ReplicaDetails::getDrained)
+                .filter(ReplicaStatus::getDrained)
                 .count();
     }
 
@@ -109,7 +109,7 @@ public final class Balancer {
             SortedMap<Place, Integer> before,
             SortedMap<Place, Integer> after,
             List<Made> made,
-            List<GroupDetails> groups) {
+            List<GroupStatus> groups) {
         Report report = new Report(dryRun ? "BalanceForeseen" : "Balance");
         Table table = new Table("ZONE", "MACHINE", "MASTERS", dryRun ? "WOULD BE" : "NOW");
         List<Object> machines = new ArrayList<>();

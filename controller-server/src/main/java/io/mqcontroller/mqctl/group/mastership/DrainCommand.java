@@ -10,8 +10,8 @@ import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.DrainReply;
 import io.mqcontroller.proto.controller.DrainRequest;
 import io.mqcontroller.proto.controller.DrainedReplica;
-import io.mqcontroller.proto.controller.GroupDetails;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.ExitCode;
@@ -49,11 +49,11 @@ public final class DrainCommand {
         }
 
         /** The groups in which somebody is meant. */
-        List<GroupDetails> groups(Controllers controllers) throws CallException {
+        List<GroupStatus> groups(Controllers controllers) throws CallException {
             assertClear();
-            List<GroupDetails> all =
+            List<GroupStatus> all =
                     group.isEmpty() ? Groups.all(controllers, "") : List.of(Groups.named(controllers, group));
-            List<GroupDetails> meant = all.stream()
+            List<GroupStatus> meant = all.stream()
                     .filter(one -> one.getReplicasList().stream().anyMatch(this::means))
                     .toList();
             if (meant.isEmpty()) {
@@ -67,7 +67,7 @@ public final class DrainCommand {
             return meant;
         }
 
-        boolean means(ReplicaDetails replica) {
+        boolean means(ReplicaStatus replica) {
             return group.isEmpty()
                     ? GroupReports.machineOf(replica).equalsIgnoreCase(machine)
                     : replica.getBrokerId() == id;

@@ -10,8 +10,8 @@ import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ElectMasterReply;
 import io.mqcontroller.proto.controller.ElectMasterRequest;
 import io.mqcontroller.proto.controller.ElectionForecast;
-import io.mqcontroller.proto.controller.GroupDetails;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.ExitCode;
@@ -62,13 +62,13 @@ public final class ElectCommand extends SessionCommand {
                             + " --to, and add --yes to confirm");
         }
         Controllers controllers = session().controllers();
-        GroupDetails before = assessed(controllers, mayLose || allowUnclean);
+        GroupStatus before = assessed(controllers, mayLose || allowUnclean);
         if (allowUnclean) {
             prepareUnclean(before);
         }
         boolean replaces = target != 0
                 && target != before.getMaster()
-                && GroupReports.masterOf(before).map(ReplicaDetails::getAlive).orElse(false);
+                && GroupReports.masterOf(before).map(ReplicaStatus::getAlive).orElse(false);
         if (dryRun) {
             return foresee(before, replaces);
         }
@@ -104,8 +104,8 @@ public final class ElectCommand extends SessionCommand {
     }
 
     /** Turns {@code --unclean} into the election of one named replica that may lose messages. */
-    private void prepareUnclean(GroupDetails group) throws CallException {
-        if (GroupReports.masterOf(group).filter(ReplicaDetails::getAlive).isPresent()) {
+    private void prepareUnclean(GroupStatus group) throws CallException {
+        if (GroupReports.masterOf(group).filter(ReplicaStatus::getAlive).isPresent()) {
             throw new CallException(
                     ExitCode.PRECONDITION,
                     "master " + group.getMaster() + " of " + Groups.name(group.getGroup())
@@ -132,9 +132,9 @@ public final class ElectCommand extends SessionCommand {
     }
 
     /** Only an agent can wait until the next master has everything. */
-    private static String whatIsLost(GroupDetails group) {
+    private static String whatIsLost(GroupStatus group) {
         boolean agent =
-                GroupReports.masterOf(group).map(ReplicaDetails::getAgent).orElse(false);
+                GroupReports.masterOf(group).map(ReplicaStatus::getAgent).orElse(false);
         return agent ? "" : "; it runs without the agent, so messages that only the master has would be LOST";
     }
 
@@ -147,7 +147,7 @@ public final class ElectCommand extends SessionCommand {
                         + masterEpoch);
     }
 
-    private GroupDetails assessed(Controllers controllers, boolean allowLoss) throws CallException {
+    private GroupStatus assessed(Controllers controllers, boolean allowLoss) throws CallException {
         return Groups.named(
                 controllers,
                 name,
@@ -155,7 +155,7 @@ public final class ElectCommand extends SessionCommand {
     }
 
     /** The leader's forecast of this election; throws if the leader would reject it. */
-    private ElectionForecast forecast(GroupDetails group) throws CallException {
+    private ElectionForecast forecast(GroupStatus group) throws CallException {
         ElectionForecast forecast = target == 0
                 ? group.getAssessment().getOpenElection()
                 : Groups.eligibility(group, target).getElection();
@@ -175,7 +175,7 @@ public final class ElectCommand extends SessionCommand {
     }
 
     /** Names the stopped replicas that could make the loss unnecessary. */
-    private static Optional<String> startFirst(GroupDetails group) {
+    private static Optional<String> startFirst(GroupStatus group) {
         String where = group.getReplicasList().stream()
                 .filter(replica ->
                         group.getAssessment().getStoppedWithEverythingList().contains(replica.getBrokerId()))
@@ -186,7 +186,7 @@ public final class ElectCommand extends SessionCommand {
                 : Optional.of("first try to start " + where + ", which had all messages by the last heartbeats");
     }
 
-    private int foresee(GroupDetails group, boolean replaces) throws CallException {
+    private int foresee(GroupStatus group, boolean replaces) throws CallException {
         ElectionForecast forecast = forecast(group);
         boolean loses = forecast.getLoses();
         long winner = forecast.getWinner();

@@ -3,8 +3,8 @@ package io.mqcontroller.mqctl.group.mastership;
 import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
-import io.mqcontroller.proto.controller.GroupDetails;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.shared.text.Plural;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,13 +13,13 @@ import java.util.List;
 final class FirstElectionForecast {
     private FirstElectionForecast() {}
 
-    static void addTo(Report report, GroupDetails group, long target) {
+    static void addTo(Report report, GroupStatus group, long target) {
         long end = Groups.findReplica(group, target)
-                .map(ReplicaDetails::getMaxOffset)
+                .map(ReplicaStatus::getMaxOffset)
                 .orElse(-1L);
         long lacks = 0;
         List<Object> replicas = new ArrayList<>();
-        for (ReplicaDetails replica : group.getReplicasList()) {
+        for (ReplicaStatus replica : group.getReplicasList()) {
             lacks = Math.max(lacks, replica.getMaxOffset() - Math.max(0, end));
             replicas.add(Report.object(
                     "id",

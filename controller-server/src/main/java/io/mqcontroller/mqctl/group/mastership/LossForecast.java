@@ -4,8 +4,8 @@ import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Units;
-import io.mqcontroller.proto.controller.GroupDetails;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -13,14 +13,14 @@ import java.util.Optional;
 final class LossForecast {
     private LossForecast() {}
 
-    static void addTo(Report report, GroupDetails group, long target) {
+    static void addTo(Report report, GroupStatus group, long target) {
         report.line(
                 "the changes of topics, groups, users, ACLs and consumer offsets that it has missed would be undone",
                 Tone.WARNING);
         long end = Groups.findReplica(group, target)
-                .map(ReplicaDetails::getMaxOffset)
+                .map(ReplicaStatus::getMaxOffset)
                 .orElse(-1L);
-        Optional<ReplicaDetails> longest = group.getReplicasList().stream()
+        Optional<ReplicaStatus> longest = group.getReplicasList().stream()
                 .filter(replica ->
                         knownEnd(replica) >= 0 && (replica.getBrokerId() != target || knownEnd(replica) > end))
                 .filter(replica -> group.getSyncStateSetList().contains(replica.getBrokerId()))
@@ -40,7 +40,7 @@ final class LossForecast {
     }
 
     /** The most that the replica has ever reported, or -1. */
-    private static long knownEnd(ReplicaDetails replica) {
+    private static long knownEnd(ReplicaStatus replica) {
         return replica.getKnownMaxOffset() > 0 ? replica.getKnownMaxOffset() : replica.getMaxOffset();
     }
 }

@@ -1,9 +1,9 @@
 package io.mqcontroller.mqctl.group.mastership;
 
 import io.mqcontroller.mqctl.group.status.GroupReports;
-import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupName;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -37,11 +37,11 @@ final class MasterBalance {
     /** @param others who could be master instead */
     record Candidates(GroupName name, Broker master, List<Broker> others) {}
 
-    MasterBalance(List<GroupDetails> all) {
+    MasterBalance(List<GroupStatus> all) {
         ZonesOfMachines zones = new ZonesOfMachines(all);
-        for (GroupDetails group : all) {
+        for (GroupStatus group : all) {
             group.getReplicasList().stream()
-                    .filter(ReplicaDetails::getAlive)
+                    .filter(ReplicaStatus::getAlive)
                     .map(zones::placeOf)
                     .forEach(place -> counts.add(place, 0));
             GroupReports.masterOf(group).ifPresent(master -> {
@@ -54,11 +54,11 @@ final class MasterBalance {
         }
     }
 
-    private static List<Broker> others(GroupDetails group, ZonesOfMachines zones) {
+    private static List<Broker> others(GroupStatus group, ZonesOfMachines zones) {
         return group.getReplicasList().stream()
                 .filter(replica -> group.getAssessment().getSuccessorsList().contains(replica.getBrokerId()))
                 // An unmodified master could not switch over again without a loss.
-                .filter(ReplicaDetails::getAgent)
+                .filter(ReplicaStatus::getAgent)
                 .map(replica -> new Broker(replica.getBrokerId(), zones.placeOf(replica)))
                 .toList();
     }
@@ -87,8 +87,8 @@ final class MasterBalance {
 
         private final SortedMap<String, String> zones = new TreeMap<>();
 
-        ZonesOfMachines(List<GroupDetails> all) {
-            for (GroupDetails group : all) {
+        ZonesOfMachines(List<GroupStatus> all) {
+            for (GroupStatus group : all) {
                 group.getReplicasList().stream()
                         .filter(replica -> !replica.getZone().isEmpty())
                         .forEach(replica -> zones.merge(
@@ -98,7 +98,7 @@ final class MasterBalance {
             }
         }
 
-        Place placeOf(ReplicaDetails replica) {
+        Place placeOf(ReplicaStatus replica) {
             String machine = GroupReports.machineOf(replica);
             String zone = replica.getZone();
             return new Place(zone.isEmpty() ? zones.getOrDefault(machine, "") : zone, machine);

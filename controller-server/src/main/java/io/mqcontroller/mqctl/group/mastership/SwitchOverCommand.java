@@ -9,9 +9,9 @@ import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.proto.controller.AssessmentOptions;
 import io.mqcontroller.proto.controller.ClientFrame;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupView;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.SwitchOverReply;
 import io.mqcontroller.proto.controller.SwitchOverRequest;
 import io.mqcontroller.shared.text.Plural;
@@ -81,7 +81,7 @@ public final class SwitchOverCommand extends SessionCommand {
         if (mayLose && !yes && !dryRun) {
             throw new CallException(ExitCode.USAGE, "--may-lose can lose acknowledged messages; add --yes to confirm");
         }
-        GroupDetails group = chooseTarget();
+        GroupStatus group = chooseTarget();
         if (dryRun) {
             session().print(foresee(group));
             return ExitCode.OK.number();
@@ -108,8 +108,8 @@ public final class SwitchOverCommand extends SessionCommand {
     }
 
     /** Returns the group by which it has chosen. */
-    private GroupDetails chooseTarget() throws CallException {
-        GroupDetails group = Groups.named(
+    private GroupStatus chooseTarget() throws CallException {
+        GroupStatus group = Groups.named(
                 session().controllers(),
                 name,
                 AssessmentOptions.newBuilder()
@@ -120,7 +120,7 @@ public final class SwitchOverCommand extends SessionCommand {
         return group;
     }
 
-    private long bestSlave(GroupDetails group) throws CallException {
+    private long bestSlave(GroupStatus group) throws CallException {
         if (group.getAssessment().getSuccessorsCount() > 0) {
             return group.getAssessment().getSuccessors(0);
         }
@@ -139,7 +139,7 @@ public final class SwitchOverCommand extends SessionCommand {
                 : refusal;
     }
 
-    private SwitchOverReply switchOver(GroupDetails group) throws CallException {
+    private SwitchOverReply switchOver(GroupStatus group) throws CallException {
         Controllers controllers = session().controllers(limit.plus(ON_THE_WAY));
         try {
             return session()
@@ -163,8 +163,8 @@ public final class SwitchOverCommand extends SessionCommand {
         }
     }
 
-    private Report foresee(GroupDetails group) throws CallException {
-        ReplicaDetails replica = Groups.replica(group, target);
+    private Report foresee(GroupStatus group) throws CallException {
+        ReplicaStatus replica = Groups.replica(group, target);
         String obstacle = Groups.eligibility(group, target).getSwitchoverObstacle();
         if (!obstacle.isEmpty()) {
             throw refused(new CallException(ExitCode.PRECONDITION, obstacle));
@@ -177,7 +177,7 @@ public final class SwitchOverCommand extends SessionCommand {
         return report;
     }
 
-    private String effect(GroupDetails group, ReplicaDetails replica) {
+    private String effect(GroupStatus group, ReplicaStatus replica) {
         if (target == group.getMaster()) {
             return "replica " + target + " is already master";
         } else if (!hasAgent(group)) {
@@ -189,7 +189,7 @@ public final class SwitchOverCommand extends SessionCommand {
                 + (replica.getLacksBacklog() ? "; " + GroupReports.missingBeginning(replica) : "");
     }
 
-    private static boolean hasAgent(GroupDetails group) {
-        return GroupReports.masterOf(group).map(ReplicaDetails::getAgent).orElse(false);
+    private static boolean hasAgent(GroupStatus group) {
+        return GroupReports.masterOf(group).map(ReplicaStatus::getAgent).orElse(false);
     }
 }

@@ -8,10 +8,10 @@ import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.group.status.GroupCheck;
 import io.mqcontroller.mqctl.group.truncated.TruncationClient;
 import io.mqcontroller.mqctl.report.Report;
-import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupName;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.Procedure;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.TruncationAction;
 import io.mqcontroller.proto.controller.TruncationRequest;
 import io.mqcontroller.proto.controller.TruncationResponse;
@@ -116,7 +116,7 @@ public final class RebuildCommand extends SessionCommand {
     }
 
     private RebuildRules look() throws CallException {
-        GroupDetails group = Groups.named(session().controllers(), name);
+        GroupStatus group = Groups.named(session().controllers(), name);
         return new RebuildRules(group, Groups.replica(group, id));
     }
 
@@ -158,7 +158,7 @@ public final class RebuildCommand extends SessionCommand {
 
     private Optional<String> progress(long askedNanos) throws CallException {
         RebuildRules now = look();
-        ReplicaDetails replica = now.replica();
+        ReplicaStatus replica = now.replica();
         long elapsedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - askedNanos);
         restarted |= !replica.getAlive() || (replica.getRegisteredMs() > 0 && replica.getRegisteredMs() < elapsedMs);
         if (!restarted && now.group().getMaster() == id) {

@@ -5,15 +5,15 @@ import io.mqcontroller.controller.state.Explanation;
 import io.mqcontroller.controller.state.GroupProblem;
 import io.mqcontroller.controller.state.Unfitness;
 import io.mqcontroller.mqctl.group.status.GroupReports;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.LogState;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.wire.UnfitnessReader;
 import java.util.Optional;
 import java.util.Set;
 
 /** Decides whether a group can do without the store of one replica. */
-record RebuildRules(GroupDetails group, ReplicaDetails replica) {
+record RebuildRules(GroupStatus group, ReplicaStatus replica) {
     private static final Set<String> DIVERGED =
             Set.of(Explanation.Why.OTHER_MESSAGES.name(), Explanation.Why.LOG_LONGER.name());
 
@@ -25,12 +25,12 @@ record RebuildRules(GroupDetails group, ReplicaDetails replica) {
         if (replica.getBrokerId() == group.getMaster()) {
             return Optional.of("it is the master; switch over first");
         }
-        Optional<ReplicaDetails> live = GroupReports.masterOf(group).filter(ReplicaDetails::getAlive);
+        Optional<ReplicaStatus> live = GroupReports.masterOf(group).filter(ReplicaStatus::getAlive);
         if (live.isEmpty() || GroupReports.has(group, GroupProblem.Reason.MASTER_NOT_CONFIRMED)) {
             return Optional.of(
                     "the group has no working master, and may need this store; see the runbook BrokerGroupWithoutMaster");
         }
-        ReplicaDetails master = live.get();
+        ReplicaStatus master = live.get();
         if (isLiveMember(replica)
                 && !GroupReports.withOnly(group, other -> isLiveMember(other) && !other.equals(replica))
                         .hasMinimum()) {
@@ -65,7 +65,7 @@ record RebuildRules(GroupDetails group, ReplicaDetails replica) {
                 : Optional.empty();
     }
 
-    private Optional<String> whyOnlyCopy(ReplicaDetails master) {
+    private Optional<String> whyOnlyCopy(ReplicaStatus master) {
         if (master.getLacksBacklog()) {
             return Optional.of("the master's commit log begins after unconsumed messages");
         } else if (!master.getUnfit().isEmpty() || master.getLogComparison().getState() == LogState.LOG_DAMAGED) {
@@ -88,14 +88,14 @@ record RebuildRules(GroupDetails group, ReplicaDetails replica) {
                 : Optional.empty();
     }
 
-    private boolean isLiveMember(ReplicaDetails candidate) {
+    private boolean isLiveMember(ReplicaStatus candidate) {
         return candidate.getAlive() && group.getSyncStateSetList().contains(candidate.getBrokerId());
     }
 
     /** 0 if the master does not report where its log begins. */
     long masterLogBytes() {
         return GroupReports.masterOf(group)
-                .filter(ReplicaDetails::hasMinOffset)
+                .filter(ReplicaStatus::hasMinOffset)
                 .map(master -> master.getMaxOffset() - master.getMinOffset())
                 .orElse(0L);
     }

@@ -5,7 +5,7 @@ import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.proto.controller.CleanGroupRequest;
 import io.mqcontroller.proto.controller.ClientFrame;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.OperatorRequest;
 import io.mqcontroller.shared.text.Plural;
 import io.mqcontroller.wire.client.CallException;
@@ -50,7 +50,7 @@ public final class CleanGroupCommand extends SessionCommand {
             throw new CallException(ExitCode.USAGE, "give either the ids of the replicas to remove, or --all");
         }
         Controllers controllers = session().controllers();
-        GroupDetails group = Groups.named(controllers, name);
+        GroupStatus group = Groups.named(controllers, name);
         String what = (all ? "all of " : Plural.form(ids.size(), "replica ", "replicas ") + ids + " of ")
                 + Groups.name(group.getGroup());
         if (!dryRun && !yes) {

@@ -4,7 +4,7 @@ import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.group.status.LogCheck;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
 import java.time.Duration;
@@ -39,7 +39,7 @@ public final class CompareLogsCommand extends SessionCommand {
 
     @Override
     public Integer call() throws CallException {
-        GroupDetails group = new LogCheck(session(), name).run(0, full ? 0 : NEWEST_BYTES, limit);
+        GroupStatus group = new LogCheck(session(), name).run(0, full ? 0 : NEWEST_BYTES, limit);
         session().print(LogCheck.report(group, group.getReplicasList()));
         boolean damaged = group.getReplicasList().stream().anyMatch(LogCheck::isDamaged);
         return (damaged ? ExitCode.FAILED : ExitCode.OK).number();

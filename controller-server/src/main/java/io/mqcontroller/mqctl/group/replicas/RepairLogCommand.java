@@ -4,8 +4,8 @@ import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.group.status.LogCheck;
-import io.mqcontroller.proto.controller.GroupDetails;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
 import java.time.Duration;
@@ -41,8 +41,8 @@ public final class RepairLogCommand extends SessionCommand {
 
     @Override
     public Integer call() throws CallException {
-        GroupDetails group = Groups.named(session().controllers(), name);
-        ReplicaDetails replica = Groups.replica(group, id);
+        GroupStatus group = Groups.named(session().controllers(), name);
+        ReplicaStatus replica = Groups.replica(group, id);
         if (group.getMaster() == id) {
             throw new CallException(
                     ExitCode.PRECONDITION,

@@ -9,9 +9,9 @@ import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Units;
 import io.mqcontroller.proto.controller.CleanGroupRequest;
 import io.mqcontroller.proto.controller.ClientFrame;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.OperatorRequest;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.ExitCode;
@@ -62,7 +62,7 @@ public final class ReplaceReplicaCommand extends SessionCommand {
             throw new CallException(ExitCode.USAGE, "a replica cannot replace itself; OLD and NEW must differ");
         }
         Controllers controllers = session().controllers();
-        GroupDetails group = Groups.named(controllers, name);
+        GroupStatus group = Groups.named(controllers, name);
         if (!dryRun && !yes) {
             throw new CallException(
                     ExitCode.USAGE,
@@ -88,14 +88,14 @@ public final class ReplaceReplicaCommand extends SessionCommand {
         return ExitCode.OK.number();
     }
 
-    private void assertPossible(GroupDetails group) throws CallException {
+    private void assertPossible(GroupStatus group) throws CallException {
         Optional<String> hindrance = hindrance(group);
         if (hindrance.isPresent()) {
             throw new CallException(ExitCode.PRECONDITION, hindrance.get());
         }
     }
 
-    private void remove(Controllers controllers, GroupDetails group) throws CallException {
+    private void remove(Controllers controllers, GroupStatus group) throws CallException {
         controllers.askLeader(
                 true,
                 () -> ClientFrame.newBuilder()
@@ -105,7 +105,7 @@ public final class ReplaceReplicaCommand extends SessionCommand {
                                         .addBrokerIds(old))));
     }
 
-    private Report report(GroupDetails group, boolean there) {
+    private Report report(GroupStatus group, boolean there) {
         String what = "replica " + old + " of " + Groups.name(group.getGroup());
         String done = there ? "removed: " + what + ", replaced by replica " + replacement : "already removed: " + what;
         return new Report("Replacement")
@@ -117,8 +117,8 @@ public final class ReplaceReplicaCommand extends SessionCommand {
     }
 
     /** What is in the way now, for people; empty: nothing. */
-    private Optional<String> hindrance(GroupDetails group) {
-        Optional<ReplicaDetails> fresh = Groups.findReplica(group, replacement);
+    private Optional<String> hindrance(GroupStatus group) {
+        Optional<ReplicaStatus> fresh = Groups.findReplica(group, replacement);
         if (fresh.isEmpty()) {
             return Optional.of("replica " + replacement
                     + " has not registered yet; \"mqctl status\" shows whether its host waits for admission");
@@ -128,17 +128,17 @@ public final class ReplaceReplicaCommand extends SessionCommand {
             return Optional.of(
                     "replica " + replacement + " is not in the SyncStateSet yet" + lagOf(group, fresh.get()));
         }
-        return Groups.findReplica(group, old).filter(ReplicaDetails::getAlive).map(living -> whileItLives(group));
+        return Groups.findReplica(group, old).filter(ReplicaStatus::getAlive).map(living -> whileItLives(group));
     }
 
-    private String whileItLives(GroupDetails group) {
+    private String whileItLives(GroupStatus group) {
         return group.getMaster() == old
                 ? "replica " + old + " is the live master: switch over (mqctl group switchover " + name + " --to "
                         + replacement + "), then stop its broker"
                 : "replica " + old + " is alive: stop its broker, or it would register again";
     }
 
-    private static String lagOf(GroupDetails group, ReplicaDetails fresh) {
+    private static String lagOf(GroupStatus group, ReplicaStatus fresh) {
         if (fresh.getLagKnown()) {
             return ": it lags by " + Units.bytes(fresh.getLagBytes());
         }

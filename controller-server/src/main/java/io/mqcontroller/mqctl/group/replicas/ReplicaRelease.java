@@ -1,9 +1,9 @@
 package io.mqcontroller.mqctl.group.replicas;
 
 import io.mqcontroller.mqctl.group.Groups;
-import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupName;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
 import java.util.ArrayList;
@@ -25,10 +25,10 @@ public record ReplicaRelease(GroupName group, long brokerId, String address, Str
         return of(Groups.all(controllers, ""));
     }
 
-    public static List<ReplicaRelease> of(List<GroupDetails> groups) {
+    public static List<ReplicaRelease> of(List<GroupStatus> groups) {
         List<ReplicaRelease> releases = new ArrayList<>();
-        for (GroupDetails group : groups) {
-            for (ReplicaDetails replica : group.getReplicasList()) {
+        for (GroupStatus group : groups) {
+            for (ReplicaStatus replica : group.getReplicasList()) {
                 releases.add(new ReplicaRelease(
                         group.getGroup(),
                         replica.getBrokerId(),

@@ -13,8 +13,8 @@ import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
 import io.mqcontroller.mqctl.report.Units;
-import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupPhase;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.Procedure;
 import io.mqcontroller.shared.text.Plural;
 import io.mqcontroller.wire.client.CallException;
@@ -102,7 +102,7 @@ public final class AddGroupCommand extends ScalingCommand {
     }
 
     private Survey survey(AdminClient client) throws CallException {
-        GroupDetails details = Groups.named(session().controllers(), name);
+        GroupStatus details = Groups.named(session().controllers(), name);
         List<String> obstacles =
                 new ArrayList<>(GroupCheck.DEFAULT.troublesOf(details, replica -> !replica.getLearner()));
         Routes routes = routes(client);

@@ -8,10 +8,10 @@ import io.mqcontroller.mqctl.client.Waiting;
 import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.proto.controller.CleanGroupRequest;
 import io.mqcontroller.proto.controller.ClientFrame;
-import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupName;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.OperatorRequest;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Endpoint;
 import io.mqcontroller.wire.client.ExitCode;
@@ -32,7 +32,7 @@ record GroupRemoval(Session session, List<Stop> stops, Optional<GroupName> regis
 
     /** Slaves stop first, so that none is elected. The command also runs for replicas that are down, which a supervisor would start. */
     static GroupRemoval plan(Session session, Routes.Group group, CommandTemplate stop) throws CallException {
-        Optional<GroupDetails> known = Groups.matching(session.controllers(), group.toString()).getGroupsList().stream()
+        Optional<GroupStatus> known = Groups.matching(session.controllers(), group.toString()).getGroupsList().stream()
                 .findFirst();
         Map<Endpoint, Boolean> brokers = new LinkedHashMap<>();
         group.slaves().forEach(slave -> brokers.put(slave, true));
@@ -40,7 +40,7 @@ record GroupRemoval(Session session, List<Stop> stops, Optional<GroupName> regis
             group.master().ifPresent(master -> brokers.put(master, true));
         }
         // The name servers may list the master under a virtual IP.
-        for (ReplicaDetails replica : known.map(GroupRemoval::masterLast).orElse(List.of())) {
+        for (ReplicaStatus replica : known.map(GroupRemoval::masterLast).orElse(List.of())) {
             Endpoint address = Endpoint.parse(replica.getAddress());
             brokers.remove(address);
             brokers.put(address, replica.getAlive());
@@ -59,10 +59,10 @@ record GroupRemoval(Session session, List<Stop> stops, Optional<GroupName> regis
                 commands.entrySet().stream()
                         .map(command -> new Stop(command.getKey(), command.getValue()))
                         .toList(),
-                known.map(GroupDetails::getGroup));
+                known.map(GroupStatus::getGroup));
     }
 
-    private static List<ReplicaDetails> masterLast(GroupDetails group) {
+    private static List<ReplicaStatus> masterLast(GroupStatus group) {
         return group.getReplicasList().stream()
                 .sorted(Comparator.comparing(replica -> replica.getBrokerId() == group.getMaster()))
                 .toList();

@@ -15,7 +15,7 @@ import io.mqcontroller.proto.controller.GroupLifecycle;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.GroupPhase;
 import io.mqcontroller.proto.controller.Procedure;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.shared.text.Plural;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
@@ -280,7 +280,7 @@ public final class RetireGroupCommand extends ScalingCommand {
     }
 
     private RetirementReport report(Survey survey) {
-        List<ReplicaDetails> down = known.getGroupsList().stream()
+        List<ReplicaStatus> down = known.getGroupsList().stream()
                 .flatMap(group -> group.getReplicasList().stream())
                 .filter(replica -> !replica.getAlive())
                 .toList();

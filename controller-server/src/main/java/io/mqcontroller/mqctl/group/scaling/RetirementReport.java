@@ -4,7 +4,7 @@ import io.mqcontroller.mqctl.admin.Routes;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.wire.json.JsonView;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 /** Renders what a group that is being retired has yet to deliver. */
 @NullMarked
 record RetirementReport(
-        Routes.Group group, List<Remainder> remainders, Set<String> abandoned, List<ReplicaDetails> down) {
+        Routes.Group group, List<Remainder> remainders, Set<String> abandoned, List<ReplicaStatus> down) {
 
     RetirementForecast forecast() {
         return new RetirementForecast(remainders.stream()
@@ -53,7 +53,7 @@ record RetirementReport(
                 .field("earliestEnd", JsonView.time(forecast().earliestWallMs().orElse(0)))
                 .field(
                         "downReplicas",
-                        down.stream().map(ReplicaDetails::getAddress).toList())
+                        down.stream().map(ReplicaStatus::getAddress).toList())
                 .table(table)
                 .line(group + " is " + state
                         + (state.equals("closed")

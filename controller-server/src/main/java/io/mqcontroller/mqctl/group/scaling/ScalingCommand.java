@@ -12,9 +12,9 @@ import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.group.status.NameServers;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Report;
-import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.GroupPhase;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.Procedure;
 import io.mqcontroller.wire.client.CallException;
@@ -94,7 +94,7 @@ abstract class ScalingCommand extends SessionCommand {
             Groups.requireOne(
                     name,
                     Stream.concat(
-                                    known.getGroupsList().stream().map(GroupDetails::getGroup),
+                                    known.getGroupsList().stream().map(GroupStatus::getGroup),
                                     routes(client).find(name).map(ScalingCommand::keyOf).stream())
                             .toList());
             return session()

@@ -4,8 +4,8 @@ import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.proto.controller.DurabilitySettings;
-import io.mqcontroller.proto.controller.GroupDetails;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.Survival;
 import io.mqcontroller.shared.text.Plural;
 import io.mqcontroller.wire.json.DurabilityView;
@@ -20,10 +20,10 @@ import java.util.stream.Collectors;
 public final class DurabilityReports {
     private DurabilityReports() {}
 
-    static void addTo(Report report, GroupDetails group) {
+    static void addTo(Report report, GroupStatus group) {
         Map<String, List<String>> bySettings = new LinkedHashMap<>();
         group.getReplicasList().stream()
-                .filter(ReplicaDetails::hasDurability)
+                .filter(ReplicaStatus::hasDurability)
                 .forEach(replica -> bySettings
                         .computeIfAbsent(text(replica.getDurability()), text -> new ArrayList<>())
                         .add(Long.toString(replica.getBrokerId())));
@@ -58,7 +58,7 @@ public final class DurabilityReports {
     }
 
     /** The misspelt keys and values in the brokers' files. */
-    public static List<String> warnings(GroupDetails group) {
+    public static List<String> warnings(GroupStatus group) {
         return group.getReplicasList().stream()
                 .flatMap(replica -> replica.getDurability().getWarningsList().stream()
                         .map(warning -> "replica " + replica.getBrokerId() + ": "

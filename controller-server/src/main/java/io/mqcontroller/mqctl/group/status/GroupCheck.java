@@ -4,10 +4,10 @@ import io.mqcontroller.controller.state.GroupProblem.Check;
 import io.mqcontroller.controller.state.Unfitness;
 import io.mqcontroller.mqctl.group.WorkReports;
 import io.mqcontroller.mqctl.report.Cell;
-import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupProblem;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.LagSource;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.SlaveLag;
 import io.mqcontroller.shared.text.Plural;
 import io.mqcontroller.wire.UnfitnessReader;
@@ -30,7 +30,7 @@ public record GroupCheck(Duration maxAge, long maxBehind, boolean acceptsReadOnl
     public static final GroupCheck OF_ROLL = new GroupCheck(DEFAULT.maxAge, DEFAULT.maxBehind, true);
 
     /** Returns what is wrong with the group and with the selected replicas. */
-    public List<String> troublesOf(GroupDetails group, Predicate<ReplicaDetails> selected) {
+    public List<String> troublesOf(GroupStatus group, Predicate<ReplicaStatus> selected) {
         List<String> troubles = new ArrayList<>();
         switch (GroupReports.stateOf(group)) {
             case NEW -> troubles.add("the group has not elected its first master yet");
@@ -54,9 +54,9 @@ public record GroupCheck(Duration maxAge, long maxBehind, boolean acceptsReadOnl
     }
 
     /** Returns what is wrong with the selected replicas. */
-    public List<String> troublesOfReplicas(GroupDetails group, Predicate<ReplicaDetails> selected) {
+    public List<String> troublesOfReplicas(GroupStatus group, Predicate<ReplicaStatus> selected) {
         List<String> troubles = new ArrayList<>();
-        for (ReplicaDetails replica : group.getReplicasList()) {
+        for (ReplicaStatus replica : group.getReplicasList()) {
             String trouble = troubleOf(group, replica);
             if (selected.test(replica) && !trouble.isEmpty()) {
                 troubles.add(WorkReports.catchUp(replica).orElse("replica " + replica.getBrokerId() + " " + trouble));
@@ -66,12 +66,12 @@ public record GroupCheck(Duration maxAge, long maxBehind, boolean acceptsReadOnl
     }
 
     /** Whether the replica is a sound slave that would reject sends as master, unlike another member. */
-    public static boolean isReadOnlySlave(ReplicaDetails replica) {
+    public static boolean isReadOnlySlave(ReplicaStatus replica) {
         return Unfitness.Code.READ_ONLY.isCodeOf(UnfitnessReader.read(replica));
     }
 
     /** The first thing that is wrong with it: the others follow from that, as a rule. */
-    private String troubleOf(GroupDetails group, ReplicaDetails replica) {
+    private String troubleOf(GroupStatus group, ReplicaStatus replica) {
         if (replica.getSilentMs() < 0) {
             return "has not sent a heartbeat";
         } else if (!replica.getAlive() || replica.getSilentMs() > maxAge.toMillis()) {

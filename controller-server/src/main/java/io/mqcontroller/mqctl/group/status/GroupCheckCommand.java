@@ -8,7 +8,7 @@ import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.ExitCode;
@@ -61,7 +61,7 @@ public final class GroupCheckCommand extends SessionCommand {
             description = "Wait up to TIME until the check passes, and show progress. Default TIME: 5m.")
     private Duration atMost = Duration.ZERO;
 
-    private List<GroupDetails> groups = List.of();
+    private List<GroupStatus> groups = List.of();
 
     @Override
     public Integer call() throws CallException {
@@ -81,7 +81,7 @@ public final class GroupCheckCommand extends SessionCommand {
         List<Object> fields = new ArrayList<>();
         // Without any group there is nothing that could be well.
         boolean allWell = !groups.isEmpty();
-        for (GroupDetails group : groups) {
+        for (GroupStatus group : groups) {
             List<String> troubles = troublesOf(group);
             String called = Groups.name(group.getGroup());
             if (!troubles.isEmpty()) {
@@ -120,7 +120,7 @@ public final class GroupCheckCommand extends SessionCommand {
                         .findFirst();
     }
 
-    private List<String> troublesOf(GroupDetails group) {
+    private List<String> troublesOf(GroupStatus group) {
         List<String> troubles =
                 new ArrayList<>(new GroupCheck(maxAge, maxBehind, false).troublesOf(group, replica -> true));
         if (GroupReports.checkOf(group) == Check.FAILS) {

@@ -5,9 +5,9 @@ import io.mqcontroller.mqctl.group.Phases;
 import io.mqcontroller.mqctl.report.Pauses;
 import io.mqcontroller.mqctl.report.Problems;
 import io.mqcontroller.proto.controller.DurabilitySettings;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.LagSource;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.SlaveLag;
 import io.mqcontroller.proto.controller.Survival;
 import io.mqcontroller.wire.json.DurabilityView;
@@ -38,14 +38,14 @@ final class GroupJson {
                     lag -> lag.getSource() == LagSource.CONNECTED || lag.getSource() == LagSource.NOT_CONNECTED,
                     "connectedToMaster");
 
-    private static final JsonView<ReplicaDetails> REPLICA = JsonView.of(ReplicaDetails.getDefaultInstance())
+    private static final JsonView<ReplicaStatus> REPLICA = JsonView.of(ReplicaStatus.getDefaultInstance())
             .rename("brokerId", "id")
             .rename("silentMs", "heartbeatAgeMs")
             .time("drainedAtWallMs", "drainedSince")
             .set("durability", replica -> DURABILITY.fields(replica.getDurability()))
             .nullIfEmpty("haAddress", "zone", "notElectable", "notInSync", "unfit", "cutOff", "durability", "health")
             .nullUnless(replica -> replica.getSilentMs() >= 0, "heartbeatAgeMs")
-            .nullUnless(ReplicaDetails::getAgent, "leaseRemainingMs", "fencings")
+            .nullUnless(ReplicaStatus::getAgent, "leaseRemainingMs", "fencings")
             .omit(
                     "lag",
                     "lagKnown",
@@ -57,8 +57,8 @@ final class GroupJson {
                     "knownMaxOffset")
             .omit("brokerVersion", "brokerVersionWarning", "servesTruncations", "registeredMs", "certificateExpiryMs");
 
-    private static final JsonView<GroupDetails> GROUP = JsonView.of(GroupDetails.getDefaultInstance())
-            .group("group", GroupDetails::getGroup)
+    private static final JsonView<GroupStatus> GROUP = JsonView.of(GroupStatus.getDefaultInstance())
+            .group("group", GroupStatus::getGroup)
             .set(
                     "replicas",
                     group -> group.getReplicasList().stream()
@@ -81,11 +81,11 @@ final class GroupJson {
 
     private GroupJson() {}
 
-    static Map<String, @Nullable Object> fields(GroupDetails group) {
+    static Map<String, @Nullable Object> fields(GroupStatus group) {
         return GROUP.fields(group);
     }
 
-    private static Map<String, @Nullable Object> fields(GroupDetails group, ReplicaDetails replica) {
+    private static Map<String, @Nullable Object> fields(GroupStatus group, ReplicaStatus replica) {
         boolean slave = replica.getBrokerId() != group.getMaster();
         Map<String, @Nullable Object> fields = REPLICA.fields(replica);
         fields.put("role", GroupReports.roleOf(group, replica));

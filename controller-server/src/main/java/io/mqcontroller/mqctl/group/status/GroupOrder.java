@@ -1,6 +1,6 @@
 package io.mqcontroller.mqctl.group.status;
 
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import java.util.Comparator;
 import java.util.List;
 
@@ -15,22 +15,22 @@ enum GroupOrder {
 
     private static final List<String> WORST_FIRST = List.of("critical", "warning", "info");
 
-    Comparator<GroupDetails> comparator() {
+    Comparator<GroupStatus> comparator() {
         return switch (this) {
             case severity -> Comparator.comparingInt(GroupOrder::rank).thenComparingLong(GroupOrder::sinceMs);
             case since -> Comparator.comparingLong(GroupOrder::sinceMs);
             case name ->
-                Comparator.comparing((GroupDetails group) -> group.getGroup().getBrokerName())
+                Comparator.comparing((GroupStatus group) -> group.getGroup().getBrokerName())
                         .thenComparing(group -> group.getGroup().getCluster());
         };
     }
 
-    private static int rank(GroupDetails group) {
+    private static int rank(GroupStatus group) {
         int rank = group.hasProblem() ? WORST_FIRST.indexOf(group.getProblem().getSeverity()) : -1;
         return rank < 0 ? WORST_FIRST.size() : rank;
     }
 
-    private static long sinceMs(GroupDetails group) {
+    private static long sinceMs(GroupStatus group) {
         return group.hasProblem() ? group.getProblem().getSinceWallMs() : Long.MAX_VALUE;
     }
 }

@@ -6,11 +6,11 @@ import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
-import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.GroupProblem;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
 import java.util.LinkedHashMap;
@@ -33,7 +33,7 @@ public final class GroupOverview {
     public static void addTo(Report report, Controllers controllers, List<GroupProblem> worst) {
         try {
             GroupsReply first = Groups.first(controllers, MAX_GROUPS);
-            Map<GroupName, GroupDetails> groups = new LinkedHashMap<>();
+            Map<GroupName, GroupStatus> groups = new LinkedHashMap<>();
             first.getGroupsList().forEach(group -> groups.put(group.getGroup(), group));
             for (GroupProblem problem : worst.subList(0, Math.min(MAX_WORST, worst.size()))) {
                 if (first.getMore() && !groups.containsKey(problem.getGroup())) {
@@ -56,9 +56,9 @@ public final class GroupOverview {
         }
     }
 
-    private static Table table(List<GroupDetails> groups) {
+    private static Table table(List<GroupStatus> groups) {
         Table table = new Table("GROUP", "STATE", "MASTER", "SLAVES");
-        for (GroupDetails group : groups) {
+        for (GroupStatus group : groups) {
             String slaves = group.getReplicasList().stream()
                     .filter(replica -> replica.getBrokerId() != group.getMaster())
                     .map(replica -> describe(group, replica))
@@ -74,7 +74,7 @@ public final class GroupOverview {
         return table;
     }
 
-    private static String describe(GroupDetails group, ReplicaDetails replica) {
+    private static String describe(GroupStatus group, ReplicaStatus replica) {
         String name = ReplicaNames.in(group).of(replica.getBrokerId());
         if (!replica.getAlive()) {
             return name + " (down)";

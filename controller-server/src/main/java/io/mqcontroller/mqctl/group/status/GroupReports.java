@@ -17,9 +17,9 @@ import io.mqcontroller.mqctl.report.Table;
 import io.mqcontroller.mqctl.report.Units;
 import io.mqcontroller.proto.controller.AgentRole;
 import io.mqcontroller.proto.controller.Flapping;
-import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupProblem;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.shared.net.Addresses;
 import io.mqcontroller.shared.text.Plural;
 import io.mqcontroller.wire.json.Fields;
@@ -34,7 +34,7 @@ public final class GroupReports {
     private GroupReports() {}
 
     /** The state of a group in one word. A problem that only a newer leader knows degrades it. */
-    public static State stateOf(GroupDetails group) {
+    public static State stateOf(GroupStatus group) {
         if (!group.getAssessment().getAcceptsWrites()) {
             return group.getEverElected() ? State.NO_MASTER : State.NEW;
         }
@@ -56,30 +56,30 @@ public final class GroupReports {
     }
 
     /** Whether the leader has found this problem, even if it is not the worst. */
-    public static boolean has(GroupDetails group, Reason reason) {
+    public static boolean has(GroupStatus group, Reason reason) {
         return group.getAssessment().getProblemsList().contains(reason.name());
     }
 
     /** What the worst problem of the replicas means for a check. */
-    static Check checkOf(GroupDetails group) {
+    static Check checkOf(GroupStatus group) {
         return Reason.of(group.getReplicaProblem().getCode()).map(Reason::check).orElse(Check.BY_REPLICAS);
     }
 
-    public static boolean hasLiveMaster(GroupDetails group) {
-        return masterOf(group).filter(ReplicaDetails::getAlive).isPresent();
+    public static boolean hasLiveMaster(GroupStatus group) {
+        return masterOf(group).filter(ReplicaStatus::getAlive).isPresent();
     }
 
     /** Whether the leader finds no slave that is alive, in sync and fit. */
-    static boolean lacksSuccessor(GroupDetails group) {
+    static boolean lacksSuccessor(GroupStatus group) {
         return has(group, Reason.NO_OTHER_IN_SYNC);
     }
 
-    public static Optional<ReplicaDetails> masterOf(GroupDetails group) {
+    public static Optional<ReplicaStatus> masterOf(GroupStatus group) {
         return Groups.findReplica(group, group.getMaster());
     }
 
     /** The group with only these replicas, any of which may be its master by then. */
-    public static Survivors withOnly(GroupDetails group, Predicate<ReplicaDetails> remaining) {
+    public static Survivors withOnly(GroupStatus group, Predicate<ReplicaStatus> remaining) {
         return new Survivors(group.getReplicasList().stream()
                 .filter(remaining)
                 .map(replica -> new Survivors.Member(
@@ -93,16 +93,16 @@ public final class GroupReports {
     }
 
     /** The host of its address. */
-    public static String machineOf(ReplicaDetails replica) {
+    public static String machineOf(ReplicaStatus replica) {
         return Addresses.machine(replica.getAddress());
     }
 
-    public static String missingBeginning(ReplicaDetails replica) {
+    public static String missingBeginning(ReplicaStatus replica) {
         return "the commit log of replica " + replica.getBrokerId() + " begins at " + replica.getMinOffset()
                 + ", after unconsumed messages that consumers would skip";
     }
 
-    public static Report list(List<GroupDetails> groups) {
+    public static Report list(List<GroupStatus> groups) {
         Table table = new Table(
                         "CLUSTER",
                         "GROUP",
@@ -122,12 +122,12 @@ public final class GroupReports {
                 .showIfUsed("DRAINED")
                 .showToPeopleIfUsed("SINCE")
                 .showToPeopleIfUsed("PROBLEM");
-        for (GroupDetails group : groups) {
+        for (GroupStatus group : groups) {
             table.row(
                     group.getGroup().getCluster(),
                     group.getGroup().getBrokerName(),
                     group.getMaster() == 0 ? "-" : group.getMaster(),
-                    Cell.text(masterOf(group).map(ReplicaDetails::getAddress).orElse("")),
+                    Cell.text(masterOf(group).map(ReplicaStatus::getAddress).orElse("")),
                     group.getMasterEpoch(),
                     setOf(group),
                     group.getSyncStateSetEpoch(),
@@ -144,7 +144,7 @@ public final class GroupReports {
     }
 
     /** The state describes the replicas, but people must not read "ok" beside an open loss. */
-    static Cell stateCell(GroupDetails group) {
+    static Cell stateCell(GroupStatus group) {
         State state = stateOf(group);
         if (state == State.NO_MASTER && hasLiveMaster(group)) {
             return new Cell("no writes", text(state), Tone.BAD);
@@ -158,7 +158,7 @@ public final class GroupReports {
     }
 
     /** Without its name, which stands in the same row. */
-    private static Cell problem(GroupDetails group) {
+    private static Cell problem(GroupStatus group) {
         if (!group.hasProblem()) {
             return Cell.of(Table.NOTHING);
         }
@@ -167,34 +167,34 @@ public final class GroupReports {
                 Problems.toneOf(group.getProblem().getSeverity()));
     }
 
-    static String withoutName(GroupDetails group, GroupProblem problem) {
+    static String withoutName(GroupStatus group, GroupProblem problem) {
         String text = problem.getText();
         String name = Groups.name(group.getGroup()) + " ";
         return text.startsWith(name) ? text.substring(name.length()) : text;
     }
 
     /** Whether an operator should look at it. */
-    public static boolean isTroubled(GroupDetails group) {
+    public static boolean isTroubled(GroupStatus group) {
         return group.hasProblem() || stateOf(group) != State.OK;
     }
 
-    private static String drained(GroupDetails group) {
+    private static String drained(GroupStatus group) {
         String ids = group.getReplicasList().stream()
-                .filter(ReplicaDetails::getDrained)
+                .filter(ReplicaStatus::getDrained)
                 .map(replica -> Long.toString(replica.getBrokerId()))
                 .collect(Collectors.joining(","));
         return ids.isEmpty() ? Table.NOTHING : ids;
     }
 
-    private static long alive(GroupDetails group) {
-        return group.getReplicasList().stream().filter(ReplicaDetails::getAlive).count();
+    private static long alive(GroupStatus group) {
+        return group.getReplicasList().stream().filter(ReplicaStatus::getAlive).count();
     }
 
-    private static String setOf(GroupDetails group) {
+    private static String setOf(GroupStatus group) {
         return group.getSyncStateSetList().stream().map(String::valueOf).collect(Collectors.joining(",", "[", "]"));
     }
 
-    public static Report describe(GroupDetails group) {
+    public static Report describe(GroupStatus group) {
         State state = stateOf(group);
         Report report = new Report("Group").field("group", GroupJson.fields(group));
         report.line(headline(group, state));
@@ -228,7 +228,7 @@ public final class GroupReports {
                 .filter(replica -> !replica.getCutOff().isEmpty())
                 .forEach(replica -> report.line("replica " + replica.getBrokerId() + ": " + replica.getCutOff()));
         group.getReplicasList().stream()
-                .filter(ReplicaDetails::getLacksBacklog)
+                .filter(ReplicaStatus::getLacksBacklog)
                 .forEach(replica -> report.line(missingBeginning(replica) + " while it is master", Tone.WARNING));
         HealthReports.addTo(report, group);
         new ReplicationLinks(group).addTo(report);
@@ -242,7 +242,7 @@ public final class GroupReports {
         return report;
     }
 
-    private static void explainOlderEpochs(Report report, GroupDetails group, ReplicaDetails master) {
+    private static void explainOlderEpochs(Report report, GroupStatus group, ReplicaStatus master) {
         group.getReplicasList().stream()
                 .filter(slave -> slave.getAlive()
                         && group.getSyncStateSetList().contains(slave.getBrokerId())
@@ -253,7 +253,7 @@ public final class GroupReports {
                         + " is at the master's offset; an older LOG EPOCH is normal while no messages arrive"));
     }
 
-    private static void describeIncidents(Report report, GroupDetails group) {
+    private static void describeIncidents(Report report, GroupStatus group) {
         if (group.hasReplicaProblem()
                 && !group.getReplicaProblem()
                         .getCode()
@@ -284,7 +284,7 @@ public final class GroupReports {
                         : "; a late master now gets " + Units.duration(flapping.getBackoffMs()) + " more");
     }
 
-    private static void describeFitness(Report report, ReplicaDetails replica) {
+    private static void describeFitness(Report report, ReplicaStatus replica) {
         // Of a replica outside the set, the line on why it is not in sync has the same cause.
         if (replica.getAlive()
                 && !replica.getUnfit().isEmpty()
@@ -299,7 +299,7 @@ public final class GroupReports {
                         Tone.WARNING));
     }
 
-    private static Cell headline(GroupDetails group, State state) {
+    private static Cell headline(GroupStatus group, State state) {
         if (group.hasProblem()) {
             return Cell.of(
                     "Since " + Problems.since(group.getProblem().getSinceWallMs()) + ": "
@@ -310,7 +310,7 @@ public final class GroupReports {
         return Cell.of(state == State.NO_MASTER ? name + " has no master" : name + " is " + text(state), tone(state));
     }
 
-    private static Table replicas(GroupDetails group) {
+    private static Table replicas(GroupStatus group) {
         Table table = new Table(
                         "ID",
                         "ADDRESS",
@@ -332,7 +332,7 @@ public final class GroupReports {
                 .showToPeopleIfUsed("BEGINS");
         boolean partial = group.getReplicasList().stream().anyMatch(replica -> replica.getMinOffset() > 0);
         boolean preferring = priorities(group) > 1;
-        for (ReplicaDetails replica : group.getReplicasList()) {
+        for (ReplicaStatus replica : group.getReplicasList()) {
             table.row(
                     replica.getBrokerId(),
                     replica.getAddress(),
@@ -352,20 +352,20 @@ public final class GroupReports {
         return table;
     }
 
-    private static Cell electable(ReplicaDetails replica) {
+    private static Cell electable(ReplicaStatus replica) {
         return new Cell(replica.getUnfit().isEmpty() ? "yes" : "as a last resort", "yes", Tone.NONE);
     }
 
     /** How many different ones there are. */
-    private static long priorities(GroupDetails group) {
+    private static long priorities(GroupStatus group) {
         return group.getReplicasList().stream()
                 .filter(replica -> replica.getSilentMs() >= 0)
-                .map(ReplicaDetails::getPriority)
+                .map(ReplicaStatus::getPriority)
                 .distinct()
                 .count();
     }
 
-    private static Cell priority(ReplicaDetails replica, boolean preferring) {
+    private static Cell priority(ReplicaStatus replica, boolean preferring) {
         if (replica.getSilentMs() < 0) {
             return Cell.of(Table.NOTHING);
         }
@@ -374,7 +374,7 @@ public final class GroupReports {
         return new Cell(preferring ? shown : Table.NOTHING, plain, Tone.NONE);
     }
 
-    private static Cell heartbeat(ReplicaDetails replica) {
+    private static Cell heartbeat(ReplicaStatus replica) {
         return replica.getSilentMs() < 0
                 ? Cell.of("none yet")
                 : new Cell(
@@ -384,14 +384,14 @@ public final class GroupReports {
     }
 
     /** A replica that is down has no role, unless it is still recorded as master. Scripts get one of the usual values. */
-    private static Cell roleCell(GroupDetails group, ReplicaDetails replica) {
+    private static Cell roleCell(GroupStatus group, ReplicaStatus replica) {
         String role = roleOf(group, replica);
         String traits = (replica.getAgent() ? ", agent" : "") + (replica.getDrained() ? ", drained" : "");
         boolean down = !replica.getAlive() && replica.getBrokerId() != group.getMaster();
         return new Cell((down ? "down" : role) + traits, role + traits, Tone.NONE);
     }
 
-    static String roleOf(GroupDetails group, ReplicaDetails replica) {
+    static String roleOf(GroupStatus group, ReplicaStatus replica) {
         if (replica.getRole() != AgentRole.AGENT_ROLE_UNSPECIFIED) {
             return replica.getRole().name().toLowerCase(Locale.ROOT);
         }

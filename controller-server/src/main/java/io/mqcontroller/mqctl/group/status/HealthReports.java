@@ -6,11 +6,11 @@ import io.mqcontroller.mqctl.report.Problems;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Units;
 import io.mqcontroller.proto.controller.DroppedMessages;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.HeldFiles;
 import io.mqcontroller.proto.controller.PullCounts;
-import io.mqcontroller.proto.controller.ReplicaDetails;
 import io.mqcontroller.proto.controller.ReplicaHealth;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.SendCounts;
 import io.mqcontroller.shared.text.Plural;
 import java.util.stream.Collectors;
@@ -21,8 +21,8 @@ import org.jspecify.annotations.NullMarked;
 final class HealthReports {
     private HealthReports() {}
 
-    static void addTo(Report report, GroupDetails group) {
-        for (ReplicaDetails replica : group.getReplicasList()) {
+    static void addTo(Report report, GroupStatus group) {
+        for (ReplicaStatus replica : group.getReplicasList()) {
             String name = "replica " + replica.getBrokerId();
             ReplicaHealth health = replica.getHealth();
             SendCounts sends = health.getRecentSends();

@@ -6,7 +6,7 @@ import io.mqcontroller.mqctl.group.Phases;
 import io.mqcontroller.mqctl.group.WorkReports;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
@@ -33,8 +33,8 @@ public final class ListGroupsCommand extends SessionCommand {
     @Override
     public Integer call() throws CallException {
         GroupsReply listing = Groups.listing(session().controllers(), cluster);
-        List<GroupDetails> all = listing.getGroupsList();
-        List<GroupDetails> shown = all.stream()
+        List<GroupStatus> all = listing.getGroupsList();
+        List<GroupStatus> shown = all.stream()
                 .filter(group -> !troubled || GroupReports.isTroubled(group))
                 .sorted(order().comparator())
                 .toList();

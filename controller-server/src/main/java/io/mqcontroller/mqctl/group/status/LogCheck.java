@@ -10,11 +10,11 @@ import io.mqcontroller.mqctl.report.Table;
 import io.mqcontroller.mqctl.report.Units;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.CompareLogsRequest;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.LogComparison;
 import io.mqcontroller.proto.controller.LogState;
 import io.mqcontroller.proto.controller.OperatorRequest;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.ExitCode;
@@ -46,9 +46,9 @@ public final class LogCheck {
      * @param newestBytes from the end backwards; 0: the whole log
      * @return the group afterwards
      */
-    public GroupDetails run(long id, long newestBytes, Duration atMost) throws CallException {
+    public GroupStatus run(long id, long newestBytes, Duration atMost) throws CallException {
         Map<Long, Long> orders = new TreeMap<>();
-        GroupDetails group = Groups.named(controllers, name);
+        GroupStatus group = Groups.named(controllers, name);
         controllers
                 .askLeader(
                         true,
@@ -80,9 +80,9 @@ public final class LogCheck {
     }
 
     /** How far those are that are not done; empty: all are. */
-    private static Optional<String> progress(GroupDetails group, Map<Long, Long> orders) throws CallException {
+    private static Optional<String> progress(GroupStatus group, Map<Long, Long> orders) throws CallException {
         List<String> left = new ArrayList<>();
-        for (ReplicaDetails replica : group.getReplicasList()) {
+        for (ReplicaStatus replica : group.getReplicasList()) {
             LogComparison log = replica.getLogComparison();
             Long order = orders.get(replica.getBrokerId());
             if (order == null || log.getOrder() >= order) {
@@ -101,7 +101,7 @@ public final class LogCheck {
     }
 
     /** Says how much of a slave's log is compared, if a large part is not. */
-    static Optional<String> coverage(ReplicaDetails replica) {
+    static Optional<String> coverage(ReplicaStatus replica) {
         LogComparison log = replica.getLogComparison();
         return log.getState() == LogState.LOG_COMPARED && log.getTotalBytes() - log.getComparedBytes() >= NOTABLE_BYTES
                 ? Optional.of("replica " + replica.getBrokerId() + " has scanned "
@@ -110,14 +110,14 @@ public final class LogCheck {
                 : Optional.empty();
     }
 
-    public static boolean isDamaged(ReplicaDetails replica) {
+    public static boolean isDamaged(ReplicaStatus replica) {
         return replica.getLogComparison().getState() == LogState.LOG_DAMAGED;
     }
 
     /** Those of one group, or one of them. */
-    public static Report report(GroupDetails group, List<ReplicaDetails> replicas) {
+    public static Report report(GroupStatus group, List<ReplicaStatus> replicas) {
         Table table = new Table("ID", "LOG", "DIFFERENCES", "REPAIRED", "WHOLE LOG COMPARED", "DAMAGE");
-        for (ReplicaDetails replica : replicas) {
+        for (ReplicaStatus replica : replicas) {
             LogComparison log = replica.getLogComparison();
             boolean told = replica.hasLogComparison();
             table.row(
@@ -136,7 +136,7 @@ public final class LogCheck {
                 .table(table);
     }
 
-    private static Cell stateOf(GroupDetails group, ReplicaDetails replica) {
+    private static Cell stateOf(GroupStatus group, ReplicaStatus replica) {
         if (isDamaged(replica)) {
             return Cell.of("damaged", Tone.BAD);
         } else if (replica.getBrokerId() == group.getMaster()) {
@@ -148,7 +148,7 @@ public final class LogCheck {
     }
 
     /** For programs. */
-    private static Object fields(GroupDetails group, ReplicaDetails replica) {
+    private static Object fields(GroupStatus group, ReplicaStatus replica) {
         LogComparison log = replica.getLogComparison();
         return Report.object(
                 "id",

@@ -5,7 +5,7 @@ import io.mqcontroller.mqctl.admin.AdminOptions;
 import io.mqcontroller.mqctl.admin.BrokerAdmin;
 import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.group.Groups;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Endpoint;
 import java.util.Comparator;
@@ -29,10 +29,10 @@ public final class NameServers {
         if (!options.nameServers().isEmpty()) {
             return options.nameServers();
         }
-        Optional<ReplicaDetails> master = Groups.all(session.controllers(), "").stream()
+        Optional<ReplicaStatus> master = Groups.all(session.controllers(), "").stream()
                 .sorted(Comparator.comparing(group -> !("/" + Groups.name(group.getGroup())).endsWith("/" + preferred)))
                 .flatMap(group -> GroupReports.masterOf(group).stream())
-                .filter(ReplicaDetails::getAlive)
+                .filter(ReplicaStatus::getAlive)
                 .findFirst();
         return master.isEmpty()
                 ? List.of()

@@ -2,8 +2,8 @@ package io.mqcontroller.mqctl.group.status;
 
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
-import io.mqcontroller.proto.controller.GroupDetails;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.ReplicationTls;
 import io.mqcontroller.shared.broker.ReplicationTlsMode;
 import java.util.ArrayList;
@@ -13,20 +13,20 @@ import org.jspecify.annotations.NullMarked;
 
 /** Reads which replicas of a group encrypt their replication, and which change of {@code replicationTls} would shut one out. */
 @NullMarked
-public record ReplicationLinks(GroupDetails group) {
-    private static ReplicationTls reportOf(ReplicaDetails replica) {
+public record ReplicationLinks(GroupStatus group) {
+    private static ReplicationTls reportOf(ReplicaStatus replica) {
         return replica.getHealth().getReplicationTls();
     }
 
-    private static ReplicationTlsMode modeOf(ReplicaDetails replica) {
+    private static ReplicationTlsMode modeOf(ReplicaStatus replica) {
         return ReplicationTlsMode.announced(reportOf(replica).getMode());
     }
 
-    private Stream<ReplicaDetails> alive() {
-        return group.getReplicasList().stream().filter(ReplicaDetails::getAlive);
+    private Stream<ReplicaStatus> alive() {
+        return group.getReplicasList().stream().filter(ReplicaStatus::getAlive);
     }
 
-    private Stream<ReplicaDetails> slaves() {
+    private Stream<ReplicaStatus> slaves() {
         return alive().filter(
                         replica -> GroupReports.hasLiveMaster(group) && replica.getBrokerId() != group.getMaster());
     }
@@ -34,7 +34,7 @@ public record ReplicationLinks(GroupDetails group) {
     /** The addresses of the slaves that replicate with TLS. */
     public List<String> encrypted() {
         return slaves().filter(slave -> reportOf(slave).getLink().equals("tls"))
-                .map(ReplicaDetails::getAddress)
+                .map(ReplicaStatus::getAddress)
                 .toList();
     }
 
@@ -42,7 +42,7 @@ public record ReplicationLinks(GroupDetails group) {
     public List<String> plaintext() {
         return slaves().filter(slave ->
                         List.of("", "plaintext").contains(reportOf(slave).getLink()))
-                .map(ReplicaDetails::getAddress)
+                .map(ReplicaStatus::getAddress)
                 .toList();
     }
 
@@ -70,7 +70,7 @@ public record ReplicationLinks(GroupDetails group) {
         }
         boolean enforces = wanted == ReplicationTlsMode.ENFORCING;
         List<String> obstacles = new ArrayList<>(enforces ? problems() : List.of());
-        for (ReplicaDetails replica : group.getReplicasList()) {
+        for (ReplicaStatus replica : group.getReplicasList()) {
             if (!replica.getAlive()) {
                 obstacles.add(replica.getAddress() + " is down, so its mode is unknown");
             } else if (modeOf(replica) == (enforces ? ReplicationTlsMode.OFF : ReplicationTlsMode.ENFORCING)) {

@@ -1,8 +1,8 @@
 package io.mqcontroller.mqctl.group.status;
 
 import io.mqcontroller.mqctl.report.Cell;
-import io.mqcontroller.proto.controller.GroupDetails;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.shared.broker.ClientSettings;
 import io.mqcontroller.shared.text.Plural;
 import java.util.ArrayList;
@@ -24,9 +24,9 @@ public final class SettingDifferences {
     private SettingDifferences() {}
 
     /** By key, a sentence with its values. Only running replicas with the agent report theirs. */
-    public static SortedMap<String, String> in(GroupDetails group) {
+    public static SortedMap<String, String> in(GroupStatus group) {
         Map<String, Map<String, List<String>>> idsByValueByKey = new TreeMap<>();
-        for (ReplicaDetails replica : group.getReplicasList()) {
+        for (ReplicaStatus replica : group.getReplicasList()) {
             if (replica.getDurability().getClientSettingsCount() > 0 && !replica.getLearner()) {
                 ClientSettings settings =
                         new ClientSettings(replica.getDurability().getClientSettingsMap());

@@ -3,9 +3,9 @@ package io.mqcontroller.mqctl.group.status;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Table;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.LagSource;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.SlaveLag;
 import io.mqcontroller.shared.text.Plural;
 
@@ -13,7 +13,7 @@ import io.mqcontroller.shared.text.Plural;
 public final class SlaveLagText {
     private SlaveLagText() {}
 
-    static Cell cell(GroupDetails group, ReplicaDetails replica) {
+    static Cell cell(GroupStatus group, ReplicaStatus replica) {
         SlaveLag lag = replica.getLag();
         if (replica.getBrokerId() == group.getMaster()) {
             return Cell.of(Table.NOTHING);

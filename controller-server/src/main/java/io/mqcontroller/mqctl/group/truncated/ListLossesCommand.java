@@ -6,7 +6,7 @@ import io.mqcontroller.mqctl.group.Loss;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Units;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.TruncationSummary;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
@@ -29,7 +29,7 @@ final class ListLossesCommand extends SessionCommand {
     public Integer call() throws CallException {
         Controllers controllers = session().controllers();
         TruncationClient client = new TruncationClient(session());
-        List<GroupDetails> groups = name.isEmpty()
+        List<GroupStatus> groups = name.isEmpty()
                 ? Groups.all(controllers, "").stream()
                         .filter(group -> group.getLossesCount() > 0)
                         .toList()

@@ -3,7 +3,7 @@ package io.mqcontroller.mqctl.group.truncated;
 import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.group.Loss;
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
 import java.util.List;
@@ -27,7 +27,7 @@ abstract class LossCommand extends SessionCommand {
 
     @Override
     public final Integer call() throws CallException {
-        GroupDetails group = Groups.named(session().controllers(), name);
+        GroupStatus group = Groups.named(session().controllers(), name);
         TruncationClient client = new TruncationClient(session());
         List<Loss> losses = client.lossesOf(group).stream()
                 .filter(loss -> replica == null || loss.details().getBrokerId() == replica)

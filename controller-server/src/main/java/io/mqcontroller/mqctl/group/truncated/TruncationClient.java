@@ -3,11 +3,11 @@ package io.mqcontroller.mqctl.group.truncated;
 import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.group.Loss;
 import io.mqcontroller.proto.controller.ClientFrame;
-import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupName;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.OperatorReply;
 import io.mqcontroller.proto.controller.OperatorRequest;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.ReplicaTruncationRequest;
 import io.mqcontroller.proto.controller.TruncationAction;
 import io.mqcontroller.proto.controller.TruncationRequest;
@@ -42,10 +42,10 @@ public final class TruncationClient {
     }
 
     /** The recorded losses, and the further tails that the live agents keep. */
-    List<Loss> lossesOf(GroupDetails group) {
+    List<Loss> lossesOf(GroupStatus group) {
         Map<String, Loss> losses = new LinkedHashMap<>();
         Loss.recordedIn(group).forEach(loss -> losses.put(loss.name(), loss));
-        for (ReplicaDetails replica : group.getReplicasList()) {
+        for (ReplicaStatus replica : group.getReplicasList()) {
             if (!replica.getServesTruncations()) {
                 continue;
             }

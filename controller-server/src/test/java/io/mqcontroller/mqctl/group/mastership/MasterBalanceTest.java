@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.mqctl.group.mastership.MasterBalance.Move;
 import io.mqcontroller.proto.controller.AssessmentOptions;
-import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupName;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.wire.client.FakeReports;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,18 +22,18 @@ import org.junit.jupiter.api.Test;
 
 @Tag("nightly")
 class MasterBalanceTest {
-    private final List<GroupDetails> groups = new ArrayList<>();
+    private final List<GroupStatus> groups = new ArrayList<>();
 
     /** A new group; its first replica, 1, is master. Each is told as machine, or as zone/machine. */
-    private GroupDetails.Builder group(String... replicas) {
-        GroupDetails.Builder group = GroupDetails.newBuilder()
+    private GroupStatus.Builder group(String... replicas) {
+        GroupStatus.Builder group = GroupStatus.newBuilder()
                 .setGroup(GroupName.newBuilder().setCluster("C").setBrokerName("g" + groups.size()))
                 .setMaster(1);
         for (String replica : replicas) {
             int slash = replica.indexOf('/');
             long id = group.getReplicasCount() + 1L;
             group.addSyncStateSet(id)
-                    .addReplicas(ReplicaDetails.newBuilder()
+                    .addReplicas(ReplicaStatus.newBuilder()
                             .setBrokerId(id)
                             .setZone(replica.substring(0, Math.max(0, slash)))
                             .setAddress(replica.substring(slash + 1) + ":10911")
@@ -48,8 +48,8 @@ class MasterBalanceTest {
         groups.add(group(replicas).build());
     }
 
-    private void add(int replica, Consumer<ReplicaDetails.Builder> change, String... replicas) {
-        GroupDetails.Builder group = group(replicas);
+    private void add(int replica, Consumer<ReplicaStatus.Builder> change, String... replicas) {
+        GroupStatus.Builder group = group(replicas);
         change.accept(group.getReplicasBuilder(replica - 1));
         groups.add(group.build());
     }
@@ -173,7 +173,7 @@ class MasterBalanceTest {
             add(2, replica -> replica.setAgent(false), "m1", "m3");
             add(2, replica -> replica.setAlive(false), "m1", "m4");
             add(2, replica -> replica.setNotElectable("it is a learner"), "m1", "m5");
-            GroupDetails.Builder outside = group("m1", "m6");
+            GroupStatus.Builder outside = group("m1", "m6");
             groups.add(outside.clearSyncStateSet().addSyncStateSet(1).build());
         }
         assertEquals(List.of(), plan());

@@ -3,9 +3,9 @@ package io.mqcontroller.mqctl.group.rebuild;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.LogState;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.UnfitCode;
 import java.util.List;
 import java.util.function.Consumer;
@@ -36,7 +36,7 @@ class RebuildRulesTest {
 
     @Test
     void aStoreThatMayHaveTheOnlyCopyNeedsConsent() {
-        List<Consumer<GroupDetails.Builder>> doubts = List.of(
+        List<Consumer<GroupStatus.Builder>> doubts = List.of(
                 group -> group.getReplicasBuilder(0).setLacksBacklog(true),
                 group -> group.getReplicasBuilder(0).setUnfit("it lacks a queue"),
                 group -> group.getReplicasBuilder(0).getLogComparisonBuilder().setState(LogState.LOG_DAMAGED),
@@ -50,7 +50,7 @@ class RebuildRulesTest {
                 group -> outsider(group).getLagBuilder().setAheadBytes(1),
                 group -> outsider(group).getNotInSyncReasonBuilder().setCode("OTHER_MESSAGES"),
                 group -> outsider(group).setAlive(false).setKnownMaxOffset(101));
-        for (Consumer<GroupDetails.Builder> doubt : doubts) {
+        for (Consumer<GroupStatus.Builder> doubt : doubts) {
             assertTrue(obstacle(false, doubt).contains("only copy"), "case " + doubts.indexOf(doubt));
             assertEquals("", obstacle(true, doubt));
         }
@@ -72,20 +72,20 @@ class RebuildRulesTest {
         assertTrue(discard(group -> group.addLossesBuilder().setState("OPEN")).contains("open loss"));
     }
 
-    private static String discard(Consumer<GroupDetails.Builder> change) {
+    private static String discard(Consumer<GroupStatus.Builder> change) {
         return rules(change).obstacleToDiscard().orElse("");
     }
 
-    private static ReplicaDetails.Builder outsider(GroupDetails.Builder group) {
+    private static ReplicaStatus.Builder outsider(GroupStatus.Builder group) {
         return group.clearSyncStateSet().addAllSyncStateSet(List.of(1L, 2L)).getReplicasBuilder(2);
     }
 
-    private static String obstacle(boolean mayLose, Consumer<GroupDetails.Builder> change) {
+    private static String obstacle(boolean mayLose, Consumer<GroupStatus.Builder> change) {
         return rules(change).obstacle(mayLose).orElse("");
     }
 
-    private static RebuildRules rules(Consumer<GroupDetails.Builder> change) {
-        GroupDetails.Builder group = GroupDetails.newBuilder().setMaster(1);
+    private static RebuildRules rules(Consumer<GroupStatus.Builder> change) {
+        GroupStatus.Builder group = GroupStatus.newBuilder().setMaster(1);
         for (int id = 1; id <= 3; id++) {
             group.addSyncStateSet(id)
                     .addReplicasBuilder()

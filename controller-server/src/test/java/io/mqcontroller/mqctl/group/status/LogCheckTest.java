@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mqcontroller.proto.controller.LogComparison;
 import io.mqcontroller.proto.controller.LogState;
-import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -21,7 +21,7 @@ class LogCheckTest {
     }
 
     private static Optional<String> coverage(long comparedBytes) {
-        return LogCheck.coverage(ReplicaDetails.newBuilder()
+        return LogCheck.coverage(ReplicaStatus.newBuilder()
                 .setBrokerId(2)
                 .setLogComparison(LogComparison.newBuilder()
                         .setState(LogState.LOG_COMPARED)

@@ -2,14 +2,14 @@ package io.mqcontroller.mqctl.group.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupStatus;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
 @NullMarked
 class SettingDifferencesTest {
-    private final GroupDetails.Builder group = GroupDetails.newBuilder();
+    private final GroupStatus.Builder group = GroupStatus.newBuilder();
 
     @Test
     void thePermissionIsComparedBetweenTheReplicasThatReportIt() {

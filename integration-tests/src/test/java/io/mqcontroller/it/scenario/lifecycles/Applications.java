@@ -212,7 +212,7 @@ final class Applications {
     }
 
     /** Reads all topics at the master and the electable slaves, and returns what the checker finds. */
-    List<String> violations(GroupStatus status) {
+    List<String> violations(DescribedGroup status) {
         List<String> found = new ArrayList<>();
         for (Topic topic : topics()) {
             Map<String, QueueView> observed = new HashMap<>();

@@ -55,14 +55,14 @@ final class GroupCheck {
                         || cluster.group()
                                 .filter(view -> OperatedGroup.isAlive(broker, view))
                                 .isPresent());
-        Predicate<GroupStatus> named = status -> cause.matcher(
+        Predicate<DescribedGroup> named = status -> cause.matcher(
                         broker.isRunning() ? status.text() : broker.process().tail(10))
                 .find();
         awaitCorrect(status -> status.ok() || named.test(status), "ok, or names \"" + cause + "\"");
         return !named.test(group.status());
     }
 
-    private void awaitCorrect(Predicate<GroupStatus> expected, String expectation) {
+    private void awaitCorrect(Predicate<DescribedGroup> expected, String expectation) {
         cluster.await(
                 "consumers get all messages, and the group is " + expectation,
                 CORRECT_WITHIN_SECONDS,
@@ -70,8 +70,8 @@ final class GroupCheck {
                 List::isEmpty);
     }
 
-    private List<String> violations(Predicate<GroupStatus> expected) throws IOException {
-        GroupStatus status = group.status();
+    private List<String> violations(Predicate<DescribedGroup> expected) throws IOException {
+        DescribedGroup status = group.status();
         List<String> found = new ArrayList<>(List.of("the group is not in the expected state"));
         for (int i = 0; i < READINGS_PER_STATUS && expected.test(status); i++) {
             found = new ArrayList<>(applications.violations(status));

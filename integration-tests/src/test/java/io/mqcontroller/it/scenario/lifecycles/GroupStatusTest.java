@@ -11,18 +11,18 @@ import org.junit.jupiter.api.Test;
 class GroupStatusTest {
     @Test
     void theStatusNamesTheMasterAndTheElectableSlaves() {
-        GroupStatus status = GroupStatus.parse("""
+        DescribedGroup status = DescribedGroup.parse("""
                 {"group": {"state": "degraded", "master": 2, "replicas": [
                   {"id": 1, "address": "a:1", "notElectable": null},
                   {"id": 2, "address": "a:2", "notElectable": null},
                   {"id": 3, "address": "a:3", "notElectable": "unfit"}]}}
                 """);
-        assertEquals(new GroupStatus(false, Optional.of("a:2"), List.of("a:1"), status.text()), status);
+        assertEquals(new DescribedGroup(false, Optional.of("a:2"), List.of("a:1"), status.text()), status);
     }
 
     @Test
     void anElectableSlaveMustBeCorrectOnlyWhileTheGroupIsOk() {
-        assertEquals(List.of("s"), new GroupStatus(true, Optional.of("m"), List.of("s"), "").promisedSlaves());
-        assertEquals(List.of(), new GroupStatus(false, Optional.of("m"), List.of("s"), "").promisedSlaves());
+        assertEquals(List.of("s"), new DescribedGroup(true, Optional.of("m"), List.of("s"), "").promisedSlaves());
+        assertEquals(List.of(), new DescribedGroup(false, Optional.of("m"), List.of("s"), "").promisedSlaves());
     }
 }

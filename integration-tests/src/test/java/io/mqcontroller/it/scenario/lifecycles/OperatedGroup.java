@@ -220,12 +220,12 @@ final class OperatedGroup implements AutoCloseable {
                         && broker.address().equals(view.addresses().get(id)));
     }
 
-    GroupStatus status() throws IOException {
+    DescribedGroup status() throws IOException {
         OperatorCommand.Result result = mqctl.run("group", "describe", cluster.groupName(), "-o", "json");
         if (result.exitCode() != 0) {
             throw new IOException("mqctl group describe: " + result);
         }
-        return GroupStatus.parse(result.output());
+        return DescribedGroup.parse(result.output());
     }
 
     private void runUntilAccepted(TemporaryRejections retried, String... command) {

@@ -12,21 +12,21 @@ import java.util.Optional;
  * @param electableSlaves their addresses
  * @param text the whole output
  */
-record GroupStatus(boolean ok, Optional<String> master, List<String> electableSlaves, String text) {
-    static GroupStatus parse(String json) {
+record DescribedGroup(boolean ok, Optional<String> master, List<String> electableSlaves, String text) {
+    static DescribedGroup parse(String json) {
         Map<?, ?> group = (Map<?, ?>) Json.parseObject(json).get("group");
         List<Map<?, ?>> replicas = ((List<?>) group.get("replicas"))
                 .stream().<Map<?, ?>>map(replica -> (Map<?, ?>) replica).toList();
         Object master = group.get("master");
-        return new GroupStatus(
+        return new DescribedGroup(
                 "ok".equals(group.get("state")),
                 replicas.stream()
                         .filter(replica -> replica.get("id").equals(master))
-                        .map(GroupStatus::addressOf)
+                        .map(DescribedGroup::addressOf)
                         .findFirst(),
                 replicas.stream()
                         .filter(replica -> !replica.get("id").equals(master) && replica.get("notElectable") == null)
-                        .map(GroupStatus::addressOf)
+                        .map(DescribedGroup::addressOf)
                         .toList(),
                 json.replaceAll("\\s+", " "));
     }

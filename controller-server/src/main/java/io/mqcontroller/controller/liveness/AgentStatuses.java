@@ -18,6 +18,7 @@ import io.mqcontroller.controller.state.StoreCondition;
 import io.mqcontroller.controller.state.Unfitness;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.ClockReading;
+import io.mqcontroller.proto.controller.CompanionState;
 import io.mqcontroller.proto.controller.LogComparison;
 import io.mqcontroller.proto.controller.LogState;
 import io.mqcontroller.proto.controller.ReplicaHealth;
@@ -173,6 +174,14 @@ public final class AgentStatuses {
 
     public static boolean isLogDamaged(AgentStatus status) {
         return status.getLogComparison().getState() == LogState.LOG_DAMAGED;
+    }
+
+    /** Whether the broker should have a companion that could report its exit, and has none. */
+    public static boolean isCompanionUnready(CompanionState state) {
+        return switch (state) {
+            case COMPANION_STARTING, COMPANION_SILENT, COMPANION_DOWN -> true;
+            case COMPANION_READY, COMPANION_OFF, COMPANION_UNSPECIFIED, UNRECOGNIZED -> false;
+        };
     }
 
     /** Why the replica should not be master, as its agent reported last; empty: no reason. */

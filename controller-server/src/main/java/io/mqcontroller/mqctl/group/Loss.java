@@ -3,7 +3,6 @@ package io.mqcontroller.mqctl.group;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Problems;
-import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
 import io.mqcontroller.mqctl.report.Units;
 import io.mqcontroller.proto.controller.GroupStatus;
@@ -11,7 +10,7 @@ import io.mqcontroller.proto.controller.MessageLoss;
 import io.mqcontroller.proto.controller.TruncatedTopic;
 import io.mqcontroller.proto.controller.TruncationAck;
 import io.mqcontroller.proto.controller.TruncationSummary;
-import io.mqcontroller.wire.json.JsonView;
+import io.mqcontroller.wire.json.LossJson;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,20 +20,6 @@ import java.util.stream.Collectors;
 /** Describes one estimated or counted loss of a group. */
 public record Loss(GroupStatus group, MessageLoss details) {
 
-    private static final JsonView<MessageLoss> LOSS = JsonView.of(MessageLoss.getDefaultInstance())
-            .rename("brokerId", "replica")
-            .set("state", loss -> loss.getState().toLowerCase(Locale.ROOT))
-            .time("atWallMs", "time")
-            .set("estimated", loss -> !loss.hasTruncation())
-            .set("mayBeAcknowledged", loss -> !loss.getState().equals("HARMLESS"))
-            .omit("masterEpoch", "truncation", "text");
-
-    private static final JsonView<TruncationSummary> TAIL = JsonView.of(TruncationSummary.getDefaultInstance())
-            .time("firstStoredWallMs", "firstStored")
-            .time("lastStoredWallMs", "lastStored")
-            .nullIfEmpty("resendError")
-            .omit("id", "truncatedAtWallMs", "fromOffset", "firstEpoch", "lastEpoch", "bytes", "internalRecords")
-            .omit("acknowledged", "state");
     /** The losses that the controllers have recorded. */
     public static List<Loss> recordedIn(GroupStatus group) {
         return group.getLossesList().stream().map(loss -> new Loss(group, loss)).toList();
@@ -121,14 +106,6 @@ public record Loss(GroupStatus group, MessageLoss details) {
     }
 
     public Map<String, Object> fields() {
-        Map<String, Object> fields = Report.object(
-                "cluster",
-                group.getGroup().getCluster(),
-                "group",
-                group.getGroup().getBrokerName());
-        fields.putAll(LOSS.fields(details));
-        TAIL.fields(details.getTruncation())
-                .forEach((name, value) -> fields.put(name, details.hasTruncation() ? value : null));
-        return fields;
+        return LossJson.fields(group.getGroup(), details);
     }
 }

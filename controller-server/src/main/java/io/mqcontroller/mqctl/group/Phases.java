@@ -2,6 +2,7 @@ package io.mqcontroller.mqctl.group;
 
 import io.mqcontroller.mqctl.report.Problems;
 import io.mqcontroller.proto.controller.GroupLifecycle;
+import io.mqcontroller.wire.json.GroupJson;
 import io.mqcontroller.wire.json.JsonView;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -12,21 +13,11 @@ public final class Phases {
 
     private static final JsonView<GroupLifecycle> JSON = JsonView.of(GroupLifecycle.getDefaultInstance())
             .group("group", GroupLifecycle::getGroup)
-            .set("phase", Phases::code)
+            .set("phase", GroupJson::phaseOf)
             .time("sinceWallMs", "since")
             .omit("by");
 
     private Phases() {}
-
-    public static String code(GroupLifecycle lifecycle) {
-        return switch (lifecycle.getPhase()) {
-            case GROUP_PHASE_ADDING -> "adding";
-            case GROUP_PHASE_RETIRING -> "retiring";
-            case GROUP_PHASE_RETIRED -> "retired";
-            case GROUP_PHASE_UNSPECIFIED, GROUP_PHASE_SERVING -> "serving";
-            case UNRECOGNIZED -> "unknown";
-        };
-    }
 
     public static String line(GroupLifecycle lifecycle) {
         return Groups.name(lifecycle.getGroup()) + " " + text(lifecycle);
@@ -37,7 +28,7 @@ public final class Phases {
         String phase = switch (lifecycle.getPhase()) {
             case GROUP_PHASE_ADDING -> "is being added, and its new topics are read-only";
             case GROUP_PHASE_RETIRING -> "is being retired, and its topics are read-only";
-            default -> "is " + code(lifecycle);
+            default -> "is " + GroupJson.phaseOf(lifecycle);
         };
         return phase + " (since " + Problems.since(lifecycle.getSinceWallMs()) + ", by " + lifecycle.getBy() + ")";
     }

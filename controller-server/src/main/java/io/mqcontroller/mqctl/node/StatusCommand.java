@@ -20,6 +20,7 @@ import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.ExitCode;
 import io.mqcontroller.wire.json.JsonView;
+import io.mqcontroller.wire.json.ProblemJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -131,8 +132,8 @@ public final class StatusCommand extends SessionCommand {
                 .field("controllers", nodes)
                 .field(
                         "problems",
-                        cluster.problems().map(Problems.SUMMARY::fields).orElse(null))
-                .field("pause", cluster.pause().map(Pauses.JSON::fields).orElse(null))
+                        cluster.problems().map(ProblemJson.SUMMARY::fields).orElse(null))
+                .field("pause", cluster.pause().map(ProblemJson.PAUSE::fields).orElse(null))
                 .field("waiting", WAITING.fields(waitingIn(cluster)));
         return report.table(table);
     }

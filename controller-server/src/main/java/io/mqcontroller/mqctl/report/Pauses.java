@@ -2,14 +2,9 @@ package io.mqcontroller.mqctl.report;
 
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.proto.controller.ElectionPause;
-import io.mqcontroller.wire.json.JsonView;
 
 /** Renders a pause of automatic elections. */
 public final class Pauses {
-    public static final JsonView<ElectionPause> JSON = JsonView.of(ElectionPause.getDefaultInstance())
-            .time("sinceWallMs", "since")
-            .time("untilWallMs", "until");
-
     private Pauses() {}
 
     public static Cell line(ElectionPause pause) {

@@ -4,30 +4,16 @@ import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.proto.controller.GroupProblem;
 import io.mqcontroller.proto.controller.GroupProblems;
 import io.mqcontroller.proto.controller.ProblemStep;
-import io.mqcontroller.wire.json.JsonView;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 
-/** Renders what is wrong with groups as lines and fields. */
+/** Renders what is wrong with groups as lines. */
 public final class Problems {
     private static final DateTimeFormatter TODAY = DateTimeFormatter.ofPattern("HH:mm");
     private static final DateTimeFormatter EARLIER = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
-
-    private static final JsonView<ProblemStep> STEP =
-            JsonView.of(ProblemStep.getDefaultInstance()).nullIfEmpty("command", "risk");
-
-    public static final JsonView<GroupProblem> PROBLEM = JsonView.of(GroupProblem.getDefaultInstance())
-            .group("group", GroupProblem::getGroup)
-            .time("sinceWallMs", "since")
-            .set("steps", problem -> STEP.fields(problem.getStepsList()))
-            .omit("master", "syncStateSet", "replicas");
-
-    public static final JsonView<GroupProblems> SUMMARY = JsonView.of(GroupProblems.getDefaultInstance())
-            .time("sinceWallMs", "since")
-            .set("worst", problems -> PROBLEM.fields(problems.getWorstList()));
 
     private Problems() {}
 

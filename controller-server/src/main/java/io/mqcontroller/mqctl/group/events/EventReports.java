@@ -9,16 +9,14 @@ import io.mqcontroller.mqctl.report.Units;
 import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.EventKind;
 import io.mqcontroller.shared.text.Plural;
-import io.mqcontroller.wire.json.JsonView;
+import io.mqcontroller.wire.json.EventJson;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Renders events of the history as text and fields. */
@@ -28,37 +26,6 @@ public final class EventReports {
     private static final DateTimeFormatter ZONED = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS xxx");
     private static final DateTimeFormatter TODAY = DateTimeFormatter.ofPattern("HH:mm:ss xxx");
     private static final DateTimeFormatter EARLIER = DateTimeFormatter.ofPattern("MM-dd HH:mm xxx");
-
-    /** Those that say who has which role in a group. */
-    private static final Set<EventKind> ROLES = EnumSet.of(
-            EventKind.MASTER_CHANGED,
-            EventKind.SYNC_STATE_SET_CHANGED,
-            EventKind.REPLICAS_REMOVED,
-            EventKind.GROUP_REMOVED,
-            EventKind.REPLICA_DRAINED,
-            EventKind.REPLICA_UNDRAINED);
-
-    private static final JsonView<Event> JSON = JsonView.of(Event.getDefaultInstance())
-            .rename("kind", "event")
-            .rename("brokerId", "replica")
-            .time("atWallMs", "time")
-            .group("group", Event::getGroup)
-            .nullIfEmpty(
-                    "cluster",
-                    "group",
-                    "masterBefore",
-                    "master",
-                    "replica",
-                    "controller",
-                    "askedBy",
-                    "what",
-                    "key",
-                    "causeCode")
-            .nullUnless(event -> event.getKind() == EventKind.LEADER_CHANGED, "leader")
-            .nullUnless(
-                    event -> ROLES.contains(event.getKind()) && event.hasGroup(), "masterEpoch", "syncStateSetEpoch")
-            .nullUnless(event -> !event.getKey().isEmpty(), "valueBefore", "value")
-            .omit("ordinal", "decidedHere", "addresses");
 
     private EventReports() {}
 
@@ -83,7 +50,7 @@ public final class EventReports {
             if (inputs) {
                 event.getInputsList().forEach(input -> table.row("", "", "", "", "  " + input, "", ""));
             }
-            fields.add(JSON.fields(event));
+            fields.add(EventJson.fields(event));
         }
         return reportOf(events, table).field("events", fields);
     }
@@ -127,7 +94,7 @@ public final class EventReports {
     public static Report line(Event event, ZoneId zone) {
         Cell sentence = sentence(event);
         return new Report("Event")
-                .field("event", JSON.fields(event))
+                .field("event", EventJson.fields(event))
                 .line(new Cell(
                         timeOf(event, ZONED, zone).shown() + "  " + sentence.shown(),
                         timeOf(event, TIME, zone).shown() + "  " + sentence.plain(),

@@ -13,6 +13,7 @@ import io.mqcontroller.proto.controller.PauseElectionsRequest;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.ExitCode;
+import io.mqcontroller.wire.json.ProblemJson;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -63,7 +64,7 @@ public abstract class PauseCommand extends SessionCommand {
                     .getPause();
             session()
                     .print(new Report("Pause")
-                            .field("pause", Pauses.JSON.fields(pause))
+                            .field("pause", ProblemJson.PAUSE.fields(pause))
                             .line(Pauses.line(pause))
                             .line("A master that fails is not replaced until then, or until \"mqctl resume\"."));
             return ExitCode.OK.number();

@@ -15,7 +15,6 @@ import io.mqcontroller.mqctl.report.Problems;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
 import io.mqcontroller.mqctl.report.Units;
-import io.mqcontroller.proto.controller.AgentRole;
 import io.mqcontroller.proto.controller.Flapping;
 import io.mqcontroller.proto.controller.GroupProblem;
 import io.mqcontroller.proto.controller.GroupStatus;
@@ -23,8 +22,10 @@ import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.shared.net.Addresses;
 import io.mqcontroller.shared.text.Plural;
 import io.mqcontroller.wire.json.Fields;
+import io.mqcontroller.wire.json.GroupJson;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -41,6 +42,13 @@ public final class GroupReports {
         boolean ok = group.getAssessment().getProblemsList().stream()
                 .allMatch(code -> Reason.of(code).map(Reason::state).orElse(State.DEGRADED) == State.OK);
         return ok ? State.OK : State.DEGRADED;
+    }
+
+    private static Map<String, Object> fields(GroupStatus group) {
+        Map<String, Object> fields = GroupJson.fields(group);
+        fields.put("state", stateOf(group).name().toLowerCase(Locale.ROOT));
+        fields.put("differingSettings", SettingDifferences.in(group).keySet());
+        return fields;
     }
 
     private static String text(State state) {
@@ -133,13 +141,15 @@ public final class GroupReports {
                     group.getSyncStateSetEpoch(),
                     alive(group) + "/" + group.getReplicasCount(),
                     stateCell(group),
-                    group.hasLifecycle() ? Cell.of(Phases.code(group.getLifecycle()), Tone.WARNING) : Table.NOTHING,
+                    group.hasLifecycle()
+                            ? Cell.of(GroupJson.phaseOf(group.getLifecycle()), Tone.WARNING)
+                            : Table.NOTHING,
                     drained(group),
                     group.hasProblem() ? Problems.since(group.getProblem().getSinceWallMs()) : Table.NOTHING,
                     problem(group));
         }
         return new Report("Groups")
-                .field("groups", Fields.lazily(groups, GroupJson::fields))
+                .field("groups", Fields.lazily(groups, GroupReports::fields))
                 .table(table);
     }
 
@@ -196,7 +206,7 @@ public final class GroupReports {
 
     public static Report describe(GroupStatus group) {
         State state = stateOf(group);
-        Report report = new Report("Group").field("group", GroupJson.fields(group));
+        Report report = new Report("Group").field("group", fields(group));
         report.line(headline(group, state));
         report.line("master " + (group.getMaster() == 0 ? "none" : group.getMaster()) + " under masterEpoch "
                 + group.getMasterEpoch() + "; SyncStateSet " + setOf(group) + " under syncStateSetEpoch "
@@ -385,17 +395,10 @@ public final class GroupReports {
 
     /** A replica that is down has no role, unless it is still recorded as master. Scripts get one of the usual values. */
     private static Cell roleCell(GroupStatus group, ReplicaStatus replica) {
-        String role = roleOf(group, replica);
+        String role = GroupJson.roleOf(group, replica);
         String traits = (replica.getAgent() ? ", agent" : "") + (replica.getDrained() ? ", drained" : "");
         boolean down = !replica.getAlive() && replica.getBrokerId() != group.getMaster();
         return new Cell((down ? "down" : role) + traits, role + traits, Tone.NONE);
-    }
-
-    static String roleOf(GroupStatus group, ReplicaStatus replica) {
-        if (replica.getRole() != AgentRole.AGENT_ROLE_UNSPECIFIED) {
-            return replica.getRole().name().toLowerCase(Locale.ROOT);
-        }
-        return replica.getBrokerId() == group.getMaster() ? "master" : "slave";
     }
 
     private static String yesOrNo(boolean truth) {

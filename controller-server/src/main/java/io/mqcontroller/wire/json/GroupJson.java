@@ -1,25 +1,19 @@
-package io.mqcontroller.mqctl.group.status;
+package io.mqcontroller.wire.json;
 
-import io.mqcontroller.mqctl.group.Loss;
-import io.mqcontroller.mqctl.group.Phases;
-import io.mqcontroller.mqctl.report.Pauses;
-import io.mqcontroller.mqctl.report.Problems;
+import io.mqcontroller.proto.controller.AgentRole;
 import io.mqcontroller.proto.controller.DurabilitySettings;
+import io.mqcontroller.proto.controller.GroupLifecycle;
 import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.LagSource;
 import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.SlaveLag;
 import io.mqcontroller.proto.controller.Survival;
-import io.mqcontroller.wire.json.DurabilityView;
-import io.mqcontroller.wire.json.JsonView;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Lists where the JSON of a group differs from its message. */
-@NullMarked
-final class GroupJson {
+public final class GroupJson {
 
     private static final JsonView<DurabilitySettings> DURABILITY = DurabilityView.create();
 
@@ -64,33 +58,50 @@ final class GroupJson {
                     group -> group.getReplicasList().stream()
                             .map(replica -> fields(group, replica))
                             .toList())
-            .set("problem", group -> Problems.PROBLEM.fields(group.getProblem()))
+            .set("problem", group -> ProblemJson.PROBLEM.fields(group.getProblem()))
             .set(
                     "losses",
-                    group -> Loss.recordedIn(group).stream().map(Loss::fields).toList())
-            .set("pause", group -> Pauses.JSON.fields(group.getPause()))
+                    group -> group.getLossesList().stream()
+                            .map(loss -> LossJson.fields(group.getGroup(), loss))
+                            .toList())
+            .set("pause", group -> ProblemJson.PAUSE.fields(group.getPause()))
             .set("survives", group -> SURVIVAL.fields(group.getSurvivesList()))
             .nullIfEmpty("master", "trouble", "problem", "pause")
-            .set("state", group -> GroupReports.stateOf(group).name().toLowerCase(Locale.ROOT))
             .set("acceptsWrites", group -> group.getAssessment().getAcceptsWrites())
             .set("problems", group -> group.getAssessment().getProblemsList())
             .set("successors", group -> group.getAssessment().getSuccessorsList())
-            .set("phase", group -> Phases.code(group.getLifecycle()))
-            .set("differingSettings", group -> SettingDifferences.in(group).keySet())
+            .set("phase", group -> phaseOf(group.getLifecycle()))
             .omit("troubleReason", "replicaProblem", "assessment", "lifecycle");
 
     private GroupJson() {}
 
-    static Map<String, @Nullable Object> fields(GroupStatus group) {
+    public static Map<String, @Nullable Object> fields(GroupStatus group) {
         return GROUP.fields(group);
     }
 
     private static Map<String, @Nullable Object> fields(GroupStatus group, ReplicaStatus replica) {
         boolean slave = replica.getBrokerId() != group.getMaster();
         Map<String, @Nullable Object> fields = REPLICA.fields(replica);
-        fields.put("role", GroupReports.roleOf(group, replica));
+        fields.put("role", roleOf(group, replica));
         fields.put("inSync", group.getSyncStateSetList().contains(replica.getBrokerId()));
         fields.putAll(LAG.fields(slave ? replica.getLag() : SlaveLag.getDefaultInstance()));
         return fields;
+    }
+
+    public static String roleOf(GroupStatus group, ReplicaStatus replica) {
+        if (replica.getRole() != AgentRole.AGENT_ROLE_UNSPECIFIED) {
+            return replica.getRole().name().toLowerCase(Locale.ROOT);
+        }
+        return replica.getBrokerId() == group.getMaster() ? "master" : "slave";
+    }
+
+    public static String phaseOf(GroupLifecycle lifecycle) {
+        return switch (lifecycle.getPhase()) {
+            case GROUP_PHASE_ADDING -> "adding";
+            case GROUP_PHASE_RETIRING -> "retiring";
+            case GROUP_PHASE_RETIRED -> "retired";
+            case GROUP_PHASE_UNSPECIFIED, GROUP_PHASE_SERVING -> "serving";
+            case UNRECOGNIZED -> "unknown";
+        };
     }
 }

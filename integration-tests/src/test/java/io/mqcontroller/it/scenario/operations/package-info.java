@@ -1,2 +1,2 @@
-/** The operator's tools: {@code mqctl}, {@code mqadmin}, the console and Prometheus. */
+/** The operator's tools: {@code mqctl}, {@code mqadmin} and Prometheus. */
 package io.mqcontroller.it.scenario.operations;

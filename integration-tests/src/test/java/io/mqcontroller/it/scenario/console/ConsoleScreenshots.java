@@ -1,4 +1,4 @@
-package io.mqcontroller.it.scenario.operations;
+package io.mqcontroller.it.scenario.console;
 
 import io.mqcontroller.it.broker.SimulatedGroup;
 import io.mqcontroller.it.controller.ControllerCluster;

@@ -1,4 +1,4 @@
-package io.mqcontroller.it.scenario.operations;
+package io.mqcontroller.it.scenario.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;

@@ -1,4 +1,4 @@
-package io.mqcontroller.it.scenario.security;
+package io.mqcontroller.it.scenario.console;
 
 import io.mqcontroller.it.fixtures.JavaAgent;
 import java.io.IOException;

@@ -3,9 +3,11 @@ package io.mqcontroller.it.scenario.launchers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
 import io.mqcontroller.it.process.Checkout;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
@@ -16,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the settings that the launchers give their JVMs, by running a probe in place of each program. */
@@ -35,6 +38,18 @@ class JvmOptionsIT {
         }
     }
 
+    /** Prints the initial and the maximum size of the heap, in MiB. */
+    public static final class HeapProbe {
+        private HeapProbe() {}
+
+        public static void main(String[] args) {
+            HotSpotDiagnosticMXBean jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+            for (String option : List.of("InitialHeapSize", "MaxHeapSize")) {
+                System.out.println(Long.parseLong(jvm.getVMOption(option).getValue()) >> 20);
+            }
+        }
+    }
+
     private record Output(List<String> stdout, String stderr) {}
 
     @ParameterizedTest
@@ -48,6 +63,25 @@ class JvmOptionsIT {
         assertEquals(
                 List.of("found=60", "failed=0", "own=null"),
                 probe(launcher, chosen, Map.of()).stdout());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "mqbroker, -Xmx700m, 700, 700",
+        "mqbroker, -Xmx2g -XX:MaxHeapSize=734003200, 700, 700",
+        "mqbroker, -Xmx2G, 1024, 2048",
+        "mqbroker, -Xms64m -Xmx700m, 64, 700",
+        "mqnamesrv, -Xmx131072k, 128, 128",
+        "mqcontroller, -Xmx48m, 48, 48",
+        "mqcontroller, -Xms512m, 512, 512",
+        "mqcontroller, -Xss1m, 64, 256",
+        "mqctl, -Xmx12m, 12, 12"
+    })
+    void theDefaultHeapGivesWayToAChosenSize(String launcher, String options, String initial, String maximum)
+            throws Exception {
+        assertEquals(
+                List.of(initial, maximum),
+                probe(HeapProbe.class, launcher, options, Map.of()).stdout());
     }
 
     @Test
@@ -89,8 +123,14 @@ class JvmOptionsIT {
         }
     }
 
-    /** The user's options end with a main class, so the rest of the launcher's command line becomes the probe's arguments. */
     private Output probe(String launcher, String options, Map<String, String> environment, String... arguments)
+            throws IOException, InterruptedException {
+        return probe(Probe.class, launcher, options, environment, arguments);
+    }
+
+    /** The user's options end with a main class, so the rest of the launcher's command line becomes the probe's arguments. */
+    private Output probe(
+            Class<?> main, String launcher, String options, Map<String, String> environment, String... arguments)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(Checkout.root().resolve("bin").resolve(launcher).toString());
@@ -101,7 +141,7 @@ class JvmOptionsIT {
                 .redirectOutput(Redirect.to(stdout.toFile()))
                 .redirectError(Redirect.to(stderr.toFile()));
         String withProbe = options + " --add-exports=java.base/sun.net=ALL-UNNAMED -cp "
-                + Checkout.root().resolve("integration-tests/target/test-classes") + " " + Probe.class.getName();
+                + Checkout.root().resolve("integration-tests/target/test-classes") + " " + main.getName();
         builder.environment().clear();
         builder.environment()
                 .putAll(Map.of(

@@ -59,9 +59,7 @@ public final class CertCommand extends CommandGroup {
                 List<Path> written = folder.write();
                 Report report = new Report("Certificates").field("folders", List.copyOf(written));
                 written.forEach(path -> report.line(path.toString()));
-                report.line("Copy each directory to its machine, and point the process to its tls.properties:"
-                        + " -Dtls.config.file=FILE, or tls.config.file=FILE in a controller's configuration. Keep ca/"
-                        + " offline.");
+                report.line(nextSteps());
                 session().print(report);
                 return ExitCode.OK.number();
             } catch (IOException e) {
@@ -99,6 +97,8 @@ public final class CertCommand extends CommandGroup {
         }
 
         abstract void begin(CertificateFolder folder) throws IOException;
+
+        abstract String nextSteps();
     }
 
     @Command(
@@ -110,6 +110,13 @@ public final class CertCommand extends CommandGroup {
         @Override
         void begin(CertificateFolder folder) throws IOException {
             folder.makeIssuer();
+        }
+
+        @Override
+        String nextSteps() {
+            return "Copy each directory to its machine, and point the process to its tls.properties:"
+                    + " -Dtls.config.file=FILE, or tls.config.file=FILE in a controller's configuration. Keep ca/"
+                    + " offline.";
         }
     }
 
@@ -123,6 +130,14 @@ public final class CertCommand extends CommandGroup {
         void begin(CertificateFolder folder) throws IOException {
             folder.readIssuer();
             folder.addExisting();
+        }
+
+        @Override
+        String nextSteps() {
+            return "Replace cert.pem and key.pem on each machine, with the same owner and mode; a new holder needs its whole"
+                    + " directory. Controllers, brokers with the agent and bin/mqnamesrv load them within 5 s, without a"
+                    + " restart. Restart unmodified brokers, one at a time. \"mqctl doctor --all\" shows the expiry of each"
+                    + " certificate in use.";
         }
     }
 

@@ -129,8 +129,8 @@ final class DaemonSecurity {
             LOG.atInfo()
                     .addKeyValue(
                             "cause",
-                            quoted("authenticationEnabled is false: whoever reaches the port may do all; remove"
-                                    + " that line to serve only trusted hosts"))
+                            quoted("authenticationEnabled is false, so any client that can reach this port has full"
+                                    + " access; remove that line to serve only trusted hosts"))
                     .log("event=open_to_everybody");
         }
         CrowdWatch crowd = new CrowdWatch(brokersWait);

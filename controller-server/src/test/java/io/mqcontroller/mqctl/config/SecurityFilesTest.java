@@ -77,6 +77,18 @@ class SecurityFilesTest {
     }
 
     @Test
+    void aRenewalNamesTheFilesToReplace() throws IOException {
+        Path conf = controllerConf();
+        String created = MqctlRun.of(folder, "cert", "create", "-c", conf, "--out", out(""))
+                .text();
+        String renewed = MqctlRun.of(folder, "cert", "renew", "-c", conf, "--out", out(""))
+                .text();
+
+        assertTrue(created.contains("tls.config.file") && !created.contains("restart"), created);
+        assertTrue(renewed.contains("Replace cert.pem and key.pem") && renewed.contains("without a restart"), renewed);
+    }
+
+    @Test
     void aFurtherGroupGetsTheSameCaSecretsAndPaths() throws IOException {
         write("init", "brokerName=a\n");
         String certificate = Files.readString(out("group-DefaultCluster-a/cert.pem"));

@@ -186,4 +186,17 @@ class GroupCheckCommandTest {
             waiting.expect(0, "group check broker-a --wait", "The only group is ok");
         }
     }
+
+    @Test
+    void waitsForAGroupThatHasNotRegisteredYet() {
+        AtomicInteger polls = new AtomicInteger(1000);
+        try (CtlHarness waiting = new CtlHarness(request -> polls.decrementAndGet() < 0
+                ? GroupFixtures.answer(request, GroupFixtures.healthy(2))
+                : GroupFixtures.ok())) {
+            waiting.expect(4, "group check broker-a", "unknown group");
+            waiting.expect(1, "group check broker-a --wait 1ms", "timed out", "unknown group");
+            polls.set(1);
+            waiting.expect(0, "group check broker-a --wait", "The only group is ok");
+        }
+    }
 }

@@ -141,8 +141,26 @@ class NodeCommandTest {
     void addWaitsForAControllerThatDoesNotListenYet() {
         String refusal = "NOT_ADMITTED: n3 at h:1 could not be asked: finishConnect(..) failed with error(-111)";
         try (CtlHarness early = new CtlHarness(request -> FakeController.status(StatusCode.CHANGE_REFUSED, refusal))) {
-            early.expect(4, "node add n3 --address h:1", "cannot connect to n3 at h:1; start that controller");
-            early.expect(1, "node add n3 --address h:1 --wait 1ms", "timed out", "cannot connect");
+            early.expect(4, "node add n3 --address h:1", "no response from n3 at h:1; start that controller");
+            early.expect(1, "node add n3 --address h:1 --wait 1ms", "timed out", "no response");
         }
+    }
+
+    @Test
+    void addWaitsForAControllerThatRespondsLateButNotForOneThatRejects() {
+        refusal = "NOT_ADMITTED: n1 at h:1 could not be asked: no answer within 2000 ms";
+        refusals.set(1);
+        ctl.expect(0, "node add n1 --address h:1 --wait");
+        assertEquals(2, changes.size());
+
+        refusal = "NOT_ADMITTED: n1 at h:1 could not be asked: refused: it belongs to another cluster";
+        refusals.set(1);
+        ctl.expect(4, "node add n1 --address h:1 --wait", "another cluster");
+    }
+
+    @Test
+    void aTransferToTheLeaderChangesNothing() {
+        ctl.expect(0, "node transfer n0", "n0 is already the leader");
+        assertEquals(List.of(), changes);
     }
 }

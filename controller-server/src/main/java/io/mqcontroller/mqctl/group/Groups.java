@@ -80,18 +80,25 @@ public final class Groups {
     /** The named group, assessed for a switchover or an election with these options. */
     public static GroupStatus named(Controllers controllers, String name, AssessmentOptions options)
             throws CallException {
-        GroupsReply found = ask(controllers, requestFor(name).setOptions(options));
+        return only(name, ask(controllers, requestFor(name).setOptions(options)));
+    }
+
+    /** Says that the leader has found no group of this name, and what it knows instead. */
+    public static String unknown(String name, GroupsReply found) {
+        return "unknown group \"" + name + "\"; "
+                + found.getUnregisteredList().stream()
+                        .map(past -> Phases.line(past) + "; ")
+                        .collect(Collectors.joining())
+                + found.getStartingList().stream()
+                        .map(broker -> WorkReports.line(broker) + "; ")
+                        .collect(Collectors.joining())
+                + "\"mqctl group list\" lists all groups";
+    }
+
+    /** The one group that the leader has found under this name. */
+    public static GroupStatus only(String name, GroupsReply found) throws CallException {
         if (found.getGroupsCount() == 0) {
-            throw new CallException(
-                    ExitCode.PRECONDITION,
-                    "unknown group \"" + name + "\"; "
-                            + found.getUnregisteredList().stream()
-                                    .map(past -> Phases.line(past) + "; ")
-                                    .collect(Collectors.joining())
-                            + found.getStartingList().stream()
-                                    .map(broker -> WorkReports.line(broker) + "; ")
-                                    .collect(Collectors.joining())
-                            + "\"mqctl group list\" lists all groups");
+            throw new CallException(ExitCode.PRECONDITION, unknown(name, found));
         }
         requireOne(
                 name, found.getGroupsList().stream().map(GroupStatus::getGroup).toList());

@@ -100,9 +100,10 @@ public final class NodeCommand extends CommandGroup {
         private static final List<String> PASSING =
                 List.of("NOT_CAUGHT_UP:", "CHANGE_UNDER_WAY:", "NOT_READY:", "TRANSFERRING:");
 
-        /** The only case of NOT_ADMITTED that passes: the new controller does not listen yet. */
+        /** The cases of NOT_ADMITTED that pass: the new controller is still starting, so that it does not listen or respond yet. */
         private static final Pattern UNREACHABLE = Pattern.compile(
-                "NOT_ADMITTED: (.*) could not be asked: .*(?i:finishConnect|connection refused|connection timed out|no route)");
+                "NOT_ADMITTED: (.*) could not be asked: .*"
+                        + "(?i:finishConnect|connection (refused|timed out|reset|was closed)|no route|no answer within|timed out after)");
 
         private static final String MADE_OR_NOT =
                 "membership changes are atomic; \"mqctl node list\" shows the current members";
@@ -142,7 +143,7 @@ public final class NodeCommand extends CommandGroup {
                 } catch (CallException refused) {
                     Matcher unreachable = UNREACHABLE.matcher(refused.getMessage());
                     if (unreachable.lookingAt()) {
-                        String why = "NOT_ADMITTED: the leader cannot connect to " + unreachable.group(1)
+                        String why = "NOT_ADMITTED: the leader gets no response from " + unreachable.group(1)
                                 + "; start that controller, and check its address";
                         if (waits()) {
                             return Optional.of(why);
@@ -339,6 +340,12 @@ public final class NodeCommand extends CommandGroup {
         @Override
         public Integer call() throws CallException {
             Controllers controllers = session().controllers();
+            MembersReply before = members(controllers);
+            if (before.getMembersList().stream()
+                    .anyMatch(member -> member.getLeader() && member.getNodeId().equals(id))) {
+                session().print(report("NodeChange", before).line(id + " is already the leader."));
+                return ExitCode.OK.number();
+            }
             request(
                     controllers,
                     MembershipRequest.newBuilder()

@@ -9,6 +9,7 @@ import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
 import io.mqcontroller.proto.controller.GroupStatus;
+import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.ExitCode;
@@ -111,7 +112,16 @@ public final class GroupCheckCommand extends SessionCommand {
 
     /** Reads the groups, and returns the first reason why the check fails. */
     private Optional<String> poll(Controllers controllers) throws CallException {
-        groups = name.isEmpty() ? Groups.all(controllers, "") : List.of(Groups.named(controllers, name));
+        if (name.isEmpty()) {
+            groups = Groups.all(controllers, "");
+        } else {
+            GroupsReply found = Groups.matching(controllers, name);
+            if (found.getGroupsCount() == 0 && !atMost.isZero()) {
+                // Its first brokers may still be starting.
+                return Optional.of(Groups.unknown(name, found));
+            }
+            groups = List.of(Groups.only(name, found));
+        }
         return groups.isEmpty()
                 ? Optional.of("no group has registered yet")
                 : groups.stream()

@@ -9,6 +9,8 @@
 {{- else if eq $tls.mode "enforcing" -}}
 {{- $arguments = append $arguments "--tls" -}}
 {{- end -}}
+{{- /* No broker need exist yet. An image up to 0.7.0 lacks the option, and accepts that without it. */ -}}
+{{- $health := ternary (list "health") (list "health" "--controllers") (regexMatch `^0\.[0-7]\.` (toString .Values.image.tag)) -}}
 # "helm test RELEASE" checks that all controllers are running and have a leader. Where its Pod is not trusted, it only lists them.
 apiVersion: v1
 kind: Pod
@@ -33,7 +35,7 @@ spec:
     - name: mqctl
       image: {{ include "mqcontroller.image" . }}
       imagePullPolicy: {{ .Values.image.pullPolicy }}
-      args: {{ concat $arguments (ternary (list "node" "list") (list "health") (not (or $secured $isOpen))) | toJson }}
+      args: {{ concat $arguments (ternary (list "node" "list") $health (not (or $secured $isOpen))) | toJson }}
       securityContext:
         allowPrivilegeEscalation: false
         readOnlyRootFilesystem: true

@@ -52,12 +52,22 @@ class DoctorCommandTest {
     }
 
     @Test
+    void aSubjectHasOneVerdict() {
+        addReplica(2, ConnectedClients.newBuilder().setTlsRequired(true));
+        ctl.expect(1, "doctor", "warn   TLS: ", "FAIL   controllers: ");
+        List<String> passed =
+                ctl.output().lines().filter(line -> line.startsWith("ok ")).toList();
+        assertFalse(passed.isEmpty());
+        assertFalse(passed.stream().anyMatch(line -> line.matches("[^:]*(TLS|controllers)[,:].*")), ctl.output());
+    }
+
+    @Test
     void whatCannotBeReadIsAWarning() {
         ctl.expect(
                 1,
                 "doctor",
                 "warn   name servers: not checked",
-                "warn   not checked: cannot read the disk and the limits of n0");
+                "warn   not checked: n0 does not report its fsync latency or open file limit");
     }
 
     @ParameterizedTest
@@ -78,7 +88,7 @@ class DoctorCommandTest {
 
         ctl.expect(
                 1,
-                "doctor",
+                "doctor --all",
                 "warn   TLS: unknown for the brokers' client ports at 127.0.0.1:10911",
                 "ok     TLS: required by the brokers' client ports at 127.0.0.2:10911",
                 "warn   TLS: the brokers' client ports at 127.0.0.3:10911 accept plaintext",
@@ -100,7 +110,7 @@ class DoctorCommandTest {
 
         ctl.expect(
                 1,
-                "doctor",
+                "doctor --all",
                 "ok     TLS: replication to b3:1 is encrypted, which replicationTls = enforcing would require",
                 "warn   TLS: replication is not encrypted to b4:1, older:1",
                 "warn   TLS: b4:1 cannot encrypt replication: its certificate has expired");

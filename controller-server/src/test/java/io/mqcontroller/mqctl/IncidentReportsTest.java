@@ -166,7 +166,7 @@ class IncidentReportsTest {
         ctl.expect(
                 1,
                 "doctor",
-                "FAIL   controllers: 1 controller",
+                "FAIL   controllers: the cluster has 1 member",
                 "ok     leader, ",
                 "checks passed; --all",
                 "client pause: ");

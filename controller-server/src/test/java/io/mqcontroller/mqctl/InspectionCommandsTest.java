@@ -176,10 +176,10 @@ class InspectionCommandsTest {
         replaced.close();
         String both = ctl.controller().endpoint() + "," + replaced.endpoint();
         assertEquals(0, ctl.run("--endpoints", both, "verify"), ctl::output);
-        assertEquals(0, ctl.run("--endpoints", both, "status"), ctl::output);
+        assertEquals(3, ctl.run("--endpoints", both, "status"), ctl::output);
         assertTrue(ctl.output().contains("No controller has the address " + replaced.endpoint()), ctl.output());
         other.close();
-        assertEquals(0, ctl.run("--endpoints", both, "status"), ctl::output);
+        assertEquals(3, ctl.run("--endpoints", both, "status"), ctl::output);
         assertTrue(ctl.output().contains("Controller n1 at " + other.endpoint() + " does not respond"), ctl.output());
     }
 

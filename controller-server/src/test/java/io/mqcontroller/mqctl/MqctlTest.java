@@ -27,6 +27,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The command from its arguments to its output and exit code, with controllers that answer as they are told. */
 class MqctlTest {
@@ -118,6 +120,57 @@ class MqctlTest {
                 out().startsWith("1 of 2,001 groups takes no writes: broker-a\n"
                         + "What to do: mqctl group describe C/broker-a\n\nID  ADDRESS"),
                 out());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "NO_GROUPS, 0, no broker has registered",
+        "NO_FIRST_MASTER, 2, no group has elected its first master",
+        "NO_LEADER, 2, has not assessed the groups yet"
+    })
+    void healthIsNotOkUnlessAGroupIsKnownToServe(String code, int groups, String reason) {
+        GroupProblems.Builder summary =
+                GroupProblems.newBuilder().setCode(code).setGroups(groups).setAffected(groups);
+        assertEquals(1, health(LEADER.toBuilder().setProblems(summary).build()));
+        assertTrue(out().startsWith("degraded\n") && out().contains(reason), out());
+
+        String endpoint = controller.endpoint().toString();
+        out.reset();
+        assertEquals(0, run("health", "--controllers", "--endpoints", endpoint));
+        assertEquals("ok\n", out());
+        assertEquals(1, run("doctor", "--endpoints", endpoint));
+        assertTrue(out().lines().anyMatch(line -> line.startsWith("FAIL   groups") && line.contains(reason)), out());
+    }
+
+    @Test
+    void aNewGroupBesideAServingOneKeepsTheHealth() {
+        GroupProblems.Builder summary = GroupProblems.newBuilder()
+                .setCode("NO_FIRST_MASTER")
+                .setGroups(2)
+                .setAffected(1);
+        assertEquals(0, health(LEADER.toBuilder().setProblems(summary).build()));
+    }
+
+    @Test
+    void statusWithoutALeaderIsUnavailableAndExplainsFailedChecksBelowTheTable() {
+        health(LEADER.toBuilder()
+                .setRole(NodeRole.PRE_CANDIDATE)
+                .addFailedChecks(FailedCheck.newBuilder().setName("leader").setMessage("none is known"))
+                .addFailedChecks(FailedCheck.newBuilder().setName("disk_space").setMessage("little is left"))
+                .build());
+        out.reset();
+        assertEquals(3, run("status", "--endpoints", controller.endpoint().toString()));
+        assertTrue(out().contains("  fails leader, disk_space\n"), out());
+        assertTrue(out().endsWith("n0: leader: none is known\nn0: disk_space: little is left\n"), out());
+        assertEquals(
+                3,
+                run(
+                        "status",
+                        "-o",
+                        "plain",
+                        "--endpoints",
+                        controller.endpoint().toString()));
+        assertTrue(out().endsWith("\tleader: none is known; disk_space: little is left\n"), out());
     }
 
     @Test

@@ -18,27 +18,43 @@ import java.util.Map;
 final class Diagnosis {
     private static final int SHOWN_GROUPS = 20;
     private static final long CLOCKS_APART_MS = 3_000;
-    private static final double LEAST_FILES = 16_384;
+    private static final long LEAST_FILES = 16_384;
 
     private final List<Finding> findings = new ArrayList<>();
 
-    /** @param metrics of the controllers that gave them, by id */
-    Diagnosis(
-            ClusterStatus cluster,
-            Map<String, MetricsText> metrics,
-            Map<String, ? extends Map<String, String>> configurations) {
+    /** @param configurations of the controllers that gave them, by id */
+    Diagnosis(ClusterStatus cluster, Map<String, ? extends Map<String, String>> configurations) {
         List<NodeStatusReply> nodes = cluster.nodes().stream()
                 .filter(node -> !node.wasRemoved())
                 .flatMap(node -> node.said().stream())
                 .toList();
         controllers(cluster, nodes);
-        cluster.problems().ifPresent(this::groups);
+        if (!cluster.leads()) {
+            findings.add(Finding.warn(
+                    "not checked", "only a leader knows the state of the groups", "restore the leader first"));
+        }
+        cluster.whyNoGroupServes()
+                .ifPresentOrElse(
+                        why -> add("groups", false, why, "mqctl status shows the brokers that wait for admission"),
+                        () -> cluster.problems().ifPresent(this::groups));
         versions(nodes);
         clocks(nodes);
         if (!configurations.isEmpty()) {
             configurations(configurations);
         }
-        metrics.forEach(this::machine);
+        nodes.forEach(this::machine);
+        List<String> silent = nodes.stream()
+                .filter(node -> !node.hasFsyncP99Ms() || !node.hasMaxOpenFiles())
+                .map(NodeStatusReply::getNodeId)
+                .toList();
+        if (!silent.isEmpty()) {
+            findings.add(Finding.warn(
+                    "not checked",
+                    String.join(", ", silent)
+                            + Plural.form(silent.size(), " does not report its", " do not report their")
+                            + " fsync latency or open file limit",
+                    "upgrade a controller of 0.7.0, and wait until a new one has written its Raft log"));
+        }
     }
 
     List<Finding> findings() {
@@ -47,12 +63,12 @@ final class Diagnosis {
 
     /** The findings, with those that passed merged into one. */
     List<Finding> summary() {
+        List<Finding> summary = Finding.withOneVerdictEach(findings);
         List<String> passed =
-                findings.stream().filter(Finding::isWell).map(Finding::what).toList();
+                summary.stream().filter(Finding::isWell).map(Finding::what).toList();
         if (passed.size() < 2) {
-            return findings;
+            return summary;
         }
-        List<Finding> summary = new ArrayList<>(findings);
         summary.removeIf(Finding::isWell);
         summary.add(new Finding(
                 String.join(", ", passed.stream().distinct().toList()),
@@ -101,7 +117,7 @@ final class Diagnosis {
         add(
                 "controllers",
                 all >= 3,
-                Plural.count(all, "controller"),
+                "the cluster has " + Plural.count(all, "member"),
                 "run three controllers: with fewer, one failure disables failover. See"
                         + " docs/runbooks/change-controllers.md");
     }
@@ -184,26 +200,28 @@ final class Diagnosis {
                 "compare them with mqctl config diff, then set the same values on all controllers");
     }
 
-    private void machine(String id, MetricsText metrics) {
-        metrics.quantile("mqcontroller_fsync_duration_seconds", 0.99)
-                .ifPresent(seconds -> add(
-                        "disk",
-                        seconds <= Needs.SYNC_SECONDS,
-                        id + ": p99 fsync latency is "
-                                + (seconds <= Needs.SYNC_SECONDS ? "at most " : "too high, up to ")
-                                + Units.duration((long) (seconds * 1_000)),
-                        "use a faster or dedicated disk: every commit waits for an fsync"));
-        metrics.value("mqcontroller_disk_free_bytes")
-                .ifPresent(bytes -> add(
-                        "disk",
-                        bytes >= Needs.FREE_BYTES,
-                        id + ": " + Units.bytes((long) bytes) + " free",
-                        "free disk space; see docs/runbooks/ControllerDiskNearlyFull.md"));
-        metrics.value("process_files_max_files")
-                .ifPresent(files -> add(
-                        "files",
-                        files >= LEAST_FILES,
-                        id + ": the open file limit is " + (long) files,
-                        "raise the limit (LimitNOFILE=65536, ulimit -n): each broker needs a connection"));
+    private void machine(NodeStatusReply node) {
+        String id = node.getNodeId();
+        if (node.hasFsyncP99Ms()) {
+            boolean fast = node.getFsyncP99Ms() <= Needs.SYNC_SECONDS * 1_000;
+            add(
+                    "disk",
+                    fast,
+                    id + ": p99 fsync latency is " + (fast ? "at most " : "too high, up to ")
+                            + Units.duration(node.getFsyncP99Ms()),
+                    "use a faster or dedicated disk: every commit waits for an fsync");
+        }
+        add(
+                "disk",
+                node.getDiskFreeBytes() >= Needs.FREE_BYTES,
+                id + ": " + Units.bytes(node.getDiskFreeBytes()) + " free",
+                "free disk space; see docs/runbooks/ControllerDiskNearlyFull.md");
+        if (node.hasMaxOpenFiles()) {
+            add(
+                    "files",
+                    node.getMaxOpenFiles() >= LEAST_FILES,
+                    id + ": the open file limit is " + node.getMaxOpenFiles(),
+                    "raise the limit (LimitNOFILE=65536, ulimit -n): each broker needs a connection");
+        }
     }
 }

@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Result of a check.
@@ -44,6 +46,17 @@ record Finding(String what, String found, String remedy, boolean warning) {
         return names.size() <= MAX_NAMED
                 ? String.join(", ", names)
                 : String.join(", ", names.subList(0, MAX_NAMED)) + " and " + (names.size() - MAX_NAMED) + " more";
+    }
+
+    /** Leaves out the passed checks of each subject that also has a problem or a warning. */
+    static List<Finding> withOneVerdictEach(List<Finding> findings) {
+        Set<String> faulty = findings.stream()
+                .filter(finding -> !finding.isWell())
+                .map(Finding::what)
+                .collect(Collectors.toSet());
+        return findings.stream()
+                .filter(finding -> !finding.isWell() || finding.warning || !faulty.contains(finding.what))
+                .collect(Collectors.toCollection(ArrayList::new));
     }
 
     /** The same finding, but a warning fails the check. */

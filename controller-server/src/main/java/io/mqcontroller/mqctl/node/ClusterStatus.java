@@ -31,6 +31,9 @@ import java.util.stream.Collectors;
  * @param rejected whether a controller wants TLS or other credentials
  */
 public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers, boolean rejected) {
+    private static final String CHECK_BROKERS =
+            "check that the brokers run (journalctl -u mqbroker), and that their controllerAddr names these controllers";
+
     public ClusterStatus {
         nodes = List.copyOf(nodes);
         strangers = List.copyOf(strangers);
@@ -56,6 +59,15 @@ public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers, boolean 
     public record Node(Endpoint endpoint, String id, Optional<NodeStatusReply> said, String failure, String through) {
         public Node(Endpoint endpoint, String id, Optional<NodeStatusReply> said, String failure) {
             this(endpoint, id, said, failure, "");
+        }
+
+        private Node withoutGroups() {
+            return new Node(
+                    endpoint,
+                    id,
+                    said.map(reply -> reply.toBuilder().clearProblems().build()),
+                    failure,
+                    through);
         }
 
         public boolean leads() {
@@ -215,13 +227,32 @@ public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers, boolean 
         return leader().filter(NodeStatusReply::hasPause).map(NodeStatusReply::getPause);
     }
 
+    /** Says why no group is known to serve clients, if the leader's summary names no critical problem as the cause. */
+    public Optional<String> whyNoGroupServes() {
+        return problems().map(summary -> switch (summary.getCode()) {
+            case "NO_GROUPS" -> "no broker has registered; " + CHECK_BROKERS;
+            case "NO_FIRST_MASTER" ->
+                summary.getAffected() < summary.getGroups()
+                        ? null
+                        : "no group has elected its first master; \"mqctl group list\" shows why";
+            case "NO_LEADER", "UNKNOWN" -> "the new leader has not assessed the groups yet; repeat the command";
+            default -> null;
+        });
+    }
+
     /** The summary names the worst effect. One that only a newer leader knows fails if it is critical. */
     private boolean allGroupsServe() {
-        return problems()
-                .map(problems -> Effect.of(problems.getCode())
-                        .map(worst -> worst.health() == GroupProblem.Health.PASSES)
-                        .orElse(problems.getCritical() == 0))
-                .orElse(true);
+        return whyNoGroupServes().isEmpty()
+                && problems()
+                        .map(problems -> Effect.of(problems.getCode())
+                                .map(worst -> worst.health() == GroupProblem.Health.PASSES)
+                                .orElse(problems.getCritical() == 0))
+                        .orElse(true);
+    }
+
+    /** The same cluster without the leader's summary of the groups. */
+    ClusterStatus withoutGroups() {
+        return new ClusterStatus(nodes.stream().map(Node::withoutGroups).toList(), strangers, rejected);
     }
 
     /** The newest entry that is known to be committed. */
@@ -248,11 +279,11 @@ public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers, boolean 
         } else if (leader().isEmpty()) {
             reasons.add("no reachable controller is the leader, so failover is unavailable; brokers keep their roles");
         }
-        if (problems().filter(problems -> problems.getCritical() > 0).isPresent()) {
-            problems()
-                    .ifPresent(
-                            problems -> reasons.add(Problems.sentence(problems).shown()));
-        }
+        whyNoGroupServes()
+                .or(() -> problems()
+                        .filter(problems -> problems.getCritical() > 0)
+                        .map(problems -> Problems.sentence(problems).shown()))
+                .ifPresent(reasons::add);
         for (Node node : nodes) {
             if (node.said().isEmpty()) {
                 reasons.add(node.name() + (rejected ? ": " : " does not respond: ") + node.failure());

@@ -22,6 +22,7 @@ import io.mqcontroller.wire.client.ExitCode;
 import io.mqcontroller.wire.json.JsonView;
 import io.mqcontroller.wire.json.ProblemJson;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -47,7 +48,7 @@ public final class StatusCommand extends SessionCommand {
             .set("failedChecks", node -> CHECK.fields(node.getFailedChecksList()))
             .set("healthy", node -> node.getFailedChecksCount() == 0)
             .set("answers", node -> true)
-            .omit("controllerCluster", "problems", "wallMs", "pause", "waiting");
+            .omit("controllerCluster", "problems", "wallMs", "pause", "waiting", "fsyncP99Ms", "maxOpenFiles");
 
     private static final JsonView<WaitingHost> WAITING = JsonView.of(WaitingHost.getDefaultInstance())
             .group("group", WaitingHost::getGroup)
@@ -71,7 +72,7 @@ public final class StatusCommand extends SessionCommand {
                     cluster.problems().map(GroupProblems::getWorstList).orElse(List.of()));
         }
         session().print(report);
-        return (cluster.isReached() ? ExitCode.OK : ExitCode.UNAVAILABLE).number();
+        return (cluster.leads() ? ExitCode.OK : ExitCode.UNAVAILABLE).number();
     }
 
     public static Report report(ClusterStatus cluster) {
@@ -106,7 +107,10 @@ public final class StatusCommand extends SessionCommand {
                         "-",
                         "-",
                         "-",
-                        Cell.of((cluster.rejected() ? "" : "no response: ") + node.failure(), Tone.BAD));
+                        new Cell(
+                                cluster.rejected() ? "rejected" : "no response",
+                                (cluster.rejected() ? "" : "no response: ") + node.failure(),
+                                Tone.BAD));
                 nodes.add(Report.object(
                         "id",
                         node.id().isEmpty() ? null : node.id(),
@@ -135,7 +139,23 @@ public final class StatusCommand extends SessionCommand {
                         cluster.problems().map(ProblemJson.SUMMARY::fields).orElse(null))
                 .field("pause", cluster.pause().map(ProblemJson.PAUSE::fields).orElse(null))
                 .field("waiting", WAITING.fields(waitingIn(cluster)));
-        return report.table(table);
+        report.table(table);
+        explainHealth(report, cluster);
+        return report;
+    }
+
+    /** Keeps the table narrow: its last column has only a few words. Controllers that fail in the same way share a line. */
+    private static void explainHealth(Report report, ClusterStatus cluster) {
+        Map<String, List<String>> namesByFailure = new LinkedHashMap<>();
+        for (Node node : cluster.nodes()) {
+            node.said()
+                    .map(StatusCommand::failures)
+                    .orElse(List.of(node.failure()))
+                    .forEach(failure -> namesByFailure
+                            .computeIfAbsent(failure, first -> new ArrayList<>())
+                            .add(node.name()));
+        }
+        namesByFailure.forEach((failure, names) -> report.line(String.join(", ", names) + ": " + failure));
     }
 
     private static List<WaitingHost> waitingIn(ClusterStatus cluster) {
@@ -185,7 +205,9 @@ public final class StatusCommand extends SessionCommand {
                                 + ": remove it from the endpoints and from the configuration file",
                         Tone.WARNING));
         cluster.problems().ifPresent(problems -> {
-            report.line(Problems.sentence(problems));
+            report.line(cluster.whyNoGroupServes()
+                    .map(why -> Cell.of("No group is known to serve clients: " + why, Tone.WARNING))
+                    .orElse(Problems.sentence(problems)));
             if (problems.getAffected() == 1) {
                 report.line("What to do: " + problems.getWorst(0).getSteps(0).getCommand());
             } else if (problems.getWorstCount() > 1) {
@@ -214,17 +236,20 @@ public final class StatusCommand extends SessionCommand {
         if (reached.wasRemoved()) {
             return Cell.of("removed from the cluster: stop it", Tone.WARNING);
         } else if (node.getFailedChecksCount() > 0) {
-            return Cell.of(failures(node), Tone.BAD);
+            String names = node.getFailedChecksList().stream()
+                    .map(FailedCheck::getName)
+                    .collect(Collectors.joining(", "));
+            return new Cell("fails " + names, String.join("; ", failures(node)), Tone.BAD);
         }
         return reached.through().isEmpty()
                 ? Cell.of("ok", Tone.GOOD)
                 : Cell.of("ok, reached through " + reached.through(), Tone.WARNING);
     }
 
-    private static String failures(NodeStatusReply node) {
+    private static List<String> failures(NodeStatusReply node) {
         return node.getFailedChecksList().stream()
                 .map(check -> check.getName() + ": " + check.getMessage())
-                .collect(Collectors.joining("; "));
+                .toList();
     }
 
     /** Leader and follower among those who vote; else what it is instead. */

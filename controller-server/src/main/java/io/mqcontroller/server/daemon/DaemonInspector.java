@@ -4,6 +4,7 @@ import static io.mqcontroller.shared.log.Quoted.quoted;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
+import com.sun.management.UnixOperatingSystemMXBean;
 import io.mqcontroller.controller.api.ControllerView;
 import io.mqcontroller.controller.api.GroupsOverview;
 import io.mqcontroller.controller.config.LiveConfig;
@@ -18,6 +19,7 @@ import io.mqcontroller.server.agents.AgentConnections;
 import io.mqcontroller.server.http.HealthCheck;
 import io.mqcontroller.server.members.NodeInspector;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +30,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
@@ -116,7 +119,11 @@ final class DaemonInspector implements NodeInspector {
                 failed,
                 bytesBelow(store),
                 store.toFile().getUsableSpace(),
-                TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNanos));
+                TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNanos),
+                diagnostics.fsyncP99Ms(),
+                ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+                        ? OptionalLong.of(unix.getMaxFileDescriptorCount())
+                        : OptionalLong.empty());
     }
 
     @Override

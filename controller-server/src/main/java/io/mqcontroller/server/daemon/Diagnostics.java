@@ -2,12 +2,14 @@ package io.mqcontroller.server.daemon;
 
 import io.mqcontroller.controller.config.LiveConfig;
 import io.mqcontroller.server.metrics.Metrics;
+import io.mqcontroller.server.metrics.RaftMetrics;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -42,6 +44,10 @@ final class Diagnostics {
         texts.put("store.txt", files());
         texts.put("log.txt", log.text());
         return texts;
+    }
+
+    OptionalLong fsyncP99Ms() {
+        return metrics.p99Ms(RaftMetrics.FSYNC);
     }
 
     private String versions() {

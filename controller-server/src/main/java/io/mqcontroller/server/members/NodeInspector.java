@@ -9,6 +9,7 @@ import io.mqcontroller.proto.controller.OperatorReply;
 import io.mqcontroller.proto.controller.OperatorRequest;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
@@ -85,8 +86,15 @@ public interface NodeInspector {
     /**
      * @param failed the checks behind {@code /readyz} that do not hold
      * @param storeBytes of all files below the folder of the store
+     * @param fsyncP99Ms an upper bound; empty before the first write
      */
-    record Inspection(List<FailedCheck> failed, long storeBytes, long diskFreeBytes, long uptimeMs) {
+    record Inspection(
+            List<FailedCheck> failed,
+            long storeBytes,
+            long diskFreeBytes,
+            long uptimeMs,
+            OptionalLong fsyncP99Ms,
+            OptionalLong maxOpenFiles) {
         public Inspection {
             failed = List.copyOf(failed);
         }

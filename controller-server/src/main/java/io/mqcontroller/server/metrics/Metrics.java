@@ -14,14 +14,18 @@ import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.core.instrument.config.MeterFilter;
+import io.micrometer.core.instrument.distribution.HistogramSnapshot;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.mqcontroller.server.http.HttpPage;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -98,6 +102,19 @@ public final class Metrics implements AutoCloseable {
     public String text() {
         refreshes.forEach(Runnable::run);
         return registry.scrape();
+    }
+
+    /** The bound of the bucket that holds a timer's p99, or twice the last bound above all; empty without observations. */
+    public OptionalLong p99Ms(String timer) {
+        HistogramSnapshot observed = registry.get(PREFIX + timer).timer().takeSnapshot();
+        if (observed.count() == 0) {
+            return OptionalLong.empty();
+        }
+        return OptionalLong.of(Arrays.stream(observed.histogramCounts())
+                .filter(bucket -> bucket.count() >= 0.99 * observed.count())
+                .mapToLong(bucket -> (long) Math.ceil(bucket.bucket(TimeUnit.MILLISECONDS)))
+                .findFirst()
+                .orElse(2 * BUCKETS[BUCKETS.length - 1].toMillis()));
     }
 
     /** Adds an update that runs before each scrape, on its thread. */

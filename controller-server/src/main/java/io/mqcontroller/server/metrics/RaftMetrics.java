@@ -24,6 +24,8 @@ import java.util.function.ToDoubleFunction;
 
 /** Metrics of Raft: role, log, commits, snapshots, and the lag of each follower. */
 public final class RaftMetrics implements RaftListener {
+    public static final String FSYNC = "fsync.duration";
+
     private final Metrics metrics;
     private final Timer syncs;
     private final Counter syncedEntries;
@@ -47,7 +49,7 @@ public final class RaftMetrics implements RaftListener {
     public RaftMetrics(Metrics metrics, ApacheNames apache) {
         this.apache = apache;
         this.metrics = metrics;
-        this.syncs = metrics.timer("fsync.duration", "Latency of a write to the Raft log, including its fsync.");
+        this.syncs = metrics.timer(FSYNC, "Latency of a write to the Raft log, including its fsync.");
         this.syncedEntries = metrics.counter("synced.entries", "Raft log entries written to disk.");
         this.commits = metrics.timer(
                 "commit.duration", "Time from a proposal on this controller until it is committed and applied.");

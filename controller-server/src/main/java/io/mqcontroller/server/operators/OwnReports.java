@@ -110,6 +110,8 @@ final class OwnReports {
                 .setStoreBytes(inspection.storeBytes())
                 .setDiskFreeBytes(inspection.diskFreeBytes())
                 .setUptimeMs(inspection.uptimeMs());
+        inspection.fsyncP99Ms().ifPresent(reply::setFsyncP99Ms);
+        inspection.maxOpenFiles().ifPresent(reply::setMaxOpenFiles);
         inspector.view().metadata().pause().map(StateMessages::of).ifPresent(reply::setPause);
         inspector.view().waiting().stream().map(StateMessages::of).forEach(reply::addWaiting);
         reply.setWallMs(System.currentTimeMillis())

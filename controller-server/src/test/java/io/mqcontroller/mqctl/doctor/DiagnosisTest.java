@@ -19,21 +19,15 @@ import org.junit.jupiter.api.Test;
 
 /** Tests what the doctor finds, and that each finding has its remedy. */
 class DiagnosisTest {
-    private static final String QUICK = """
-            # HELP x
-            mqcontroller_fsync_duration_seconds_bucket{le="0.005"} 98
-            mqcontroller_fsync_duration_seconds_bucket{le="0.01"} 99
-            mqcontroller_fsync_duration_seconds_bucket{le="+Inf"} 100
-            mqcontroller_disk_free_bytes 5.0E10
-            process_files_max_files 65536.0
-            """;
-
     private static NodeStatusReply.Builder node(int number) {
         return NodeStatusReply.newBuilder()
                 .setNodeId("n" + number)
                 .setSoftwareVersion("1")
                 .setRole(number == 0 ? NodeRole.LEADER : NodeRole.FOLLOWER)
                 .setReady(true)
+                .setFsyncP99Ms(10)
+                .setDiskFreeBytes(50_000_000_000L)
+                .setMaxOpenFiles(65_536)
                 .setWallMs(1_000_000 + number);
     }
 
@@ -52,7 +46,6 @@ class DiagnosisTest {
     void aSoundClusterHasNothingToDo() {
         Diagnosis diagnosis = new Diagnosis(
                 new ClusterStatus(List.of(there(node(0)), there(node(1)), there(node(2)))),
-                Map.of("n0", new MetricsText(QUICK)),
                 Map.of("n0", Map.of("httpListenPort", "1"), "n1", Map.of("httpListenPort", "2")));
         assertEquals("", toDo(diagnosis));
         assertTrue(diagnosis.findings().contains(new Finding("disk", "n0: p99 fsync latency is at most 10 ms", "")));
@@ -66,16 +59,14 @@ class DiagnosisTest {
                 .build();
         Diagnosis diagnosis = new Diagnosis(
                 new ClusterStatus(List.of(
-                        there(node(0).setProblems(GroupProblems.newBuilder()
-                                .setCritical(1)
-                                .addWorst(problem))),
+                        there(node(0).setFsyncP99Ms(500)
+                                .setDiskFreeBytes(500_000_000)
+                                .setMaxOpenFiles(1024)
+                                .setProblems(GroupProblems.newBuilder()
+                                        .setCritical(1)
+                                        .addWorst(problem))),
                         there(node(1).setSoftwareVersion("2").setWallMs(9_000_000)),
                         new Node(new Endpoint("10.0.0.3", 9877), "n2", Optional.empty(), "nothing listens there"))),
-                Map.of(
-                        "n0",
-                        new MetricsText(QUICK.replace("0.01", "0.5")
-                                .replace("5.0E10", "5.0E8")
-                                .replace("65536", "1024"))),
                 Map.of("n0", Map.of("masterLeaseMillis", "1"), "n1", Map.of("masterLeaseMillis", "2")));
 
         String toDo = toDo(diagnosis);

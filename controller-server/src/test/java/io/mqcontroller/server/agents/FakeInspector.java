@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -24,7 +25,7 @@ import java.util.concurrent.CompletionStage;
 final class FakeInspector implements NodeInspector {
     boolean drained;
     Optional<OperatorReply> answerOfLeader = Optional.empty();
-    Inspection inspection = new Inspection(List.of(), 0, 0, 0);
+    Inspection inspection = new Inspection(List.of(), 0, 0, 0, OptionalLong.empty(), OptionalLong.empty());
     final List<EventHistory.Seen> history = new ArrayList<>();
     Optional<StateHash> stateHash = Optional.empty();
     final SortedMap<String, String> levels = new TreeMap<>(Map.of("", "INFO"));

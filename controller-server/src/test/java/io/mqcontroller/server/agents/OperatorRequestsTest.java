@@ -60,14 +60,23 @@ class OperatorRequestsTest {
 
     @Test
     void aControllerSaysHowItIs() {
-        tool.inspector.inspection =
-                new Inspection(List.of(new Inspection.FailedCheck("disk_space", "little")), 3_000, 500, 60_000);
+        tool.inspector.inspection = new Inspection(
+                List.of(new Inspection.FailedCheck("disk_space", "little")),
+                3_000,
+                500,
+                60_000,
+                OptionalLong.of(5),
+                OptionalLong.of(1024));
 
         NodeStatusReply told = ask(NODE_STATUS).getOperator().getNodeStatus();
         assertEquals("NO_LEADER", told.getProblems().getCode());
         assertTrue(told.getWallMs() > 0);
         assertEquals(
-                expectedStatus(), told.toBuilder().clearProblems().clearWallMs().build());
+                expectedStatus().toBuilder()
+                        .setFsyncP99Ms(5)
+                        .setMaxOpenFiles(1024)
+                        .build(),
+                told.toBuilder().clearProblems().clearWallMs().build());
     }
 
     @Test

@@ -37,6 +37,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -110,6 +111,7 @@ class MetricsTest {
         assertHas(text, "mqcontroller_fsync_duration_seconds_bucket{le=\"0.002\"} 0");
         assertHas(text, "mqcontroller_fsync_duration_seconds_bucket{le=\"0.005\"} 1");
         assertHas(text, "mqcontroller_fsync_duration_seconds_count 1");
+        assertEquals(OptionalLong.of(5), metrics.p99Ms(RaftMetrics.FSYNC));
         assertHas(text, "mqcontroller_synced_entries_total 7.0");
     }
 

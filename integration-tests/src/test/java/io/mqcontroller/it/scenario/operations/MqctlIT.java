@@ -50,7 +50,7 @@ class MqctlIT {
         controllers.awaitLeader();
         // One is enough: it knows the others.
         mqctl = new OperatorCommand(folder, controllers.nodes().get(2).address());
-        await(() -> mqctl.run("health"), 0);
+        await(() -> mqctl.run("health", "--controllers"), 0);
     }
 
     @AfterAll

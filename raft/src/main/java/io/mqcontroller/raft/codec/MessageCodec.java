@@ -172,7 +172,16 @@ public final class MessageCodec {
                                 frame.getRecoveryConfirmed().getTerm(),
                                 frame.getRecoveryConfirmed().getRecoveryId(),
                                 frame.getRecoveryConfirmed().getThroughIndex());
-                    case HELLO, HELLO_REPLY, CHALLENGE, PROOF, PING, PONG, APPLICATION, KIND_NOT_SET -> null;
+                    case HELLO,
+                            HELLO_REPLY,
+                            CHALLENGE,
+                            PROOF,
+                            PING,
+                            PONG,
+                            APPLICATION,
+                            CALL,
+                            CALL_REPLY,
+                            KIND_NOT_SET -> null;
                 });
     }
 

@@ -30,6 +30,7 @@ final class InboundPeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
     private final RefusalLog refusals;
     private final Admission admission;
     private final PeerLinks links;
+    private final InboundCalls calls;
     private final PeerSecurity security;
 
     private InboundHandshake handshake;
@@ -44,6 +45,7 @@ final class InboundPeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
             RefusalLog refusals,
             Admission admission,
             PeerLinks links,
+            InboundCalls calls,
             PeerSecurity security) {
         this.settings = settings;
         this.receiver = receiver;
@@ -51,6 +53,7 @@ final class InboundPeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
         this.refusals = refusals;
         this.admission = admission;
         this.links = links;
+        this.calls = calls;
         this.security = security;
     }
 
@@ -100,6 +103,8 @@ final class InboundPeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
             }
         } else if (frame.getKindCase() == PeerFrame.KindCase.APPLICATION) {
             receiver.onApplicationMessage(from.get(), MessageCodec.decodeApplication(frame));
+        } else if (frame.hasCall()) {
+            calls.onCall(ctx.channel(), from.get(), frame.getCall());
         } else {
             Optional<Message> message = MessageCodec.decode(frame);
             if (message.isPresent()) {

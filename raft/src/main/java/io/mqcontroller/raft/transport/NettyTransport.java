@@ -1,5 +1,6 @@
 package io.mqcontroller.raft.transport;
 
+import com.google.protobuf.ByteString;
 import io.mqcontroller.proto.frame.FrameDecoder;
 import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.raft.core.Bytes;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -23,7 +25,7 @@ import java.util.concurrent.RejectedExecutionException;
  * dialled; it receives over the connections that other members dialled, which the owner of the listening port hands to
  * {@link #accept}.
  */
-public final class NettyTransport implements Transport {
+public final class NettyTransport implements Transport, PeerCalls {
     /** Longest message of the application: what fits into a frame beside its wrapping. */
     public static final int MAX_APPLICATION_BYTES = FrameFormat.MAX_PAYLOAD_BYTES - 16;
 
@@ -32,6 +34,7 @@ public final class NettyTransport implements Transport {
     private final PeerSecurity security;
     private final PeerLinks links;
     private final Admission admission;
+    private final InboundCalls calls;
 
     /** Resolves names of peers: it may block, which no event loop may. */
     private final ExecutorService resolver;
@@ -65,6 +68,7 @@ public final class NettyTransport implements Transport {
         this.prober = threadNamed("raft-prober-" + settings.self());
         this.admission = new Admission(settings, memory);
         this.links = new PeerLinks(settings, loops, resolver, new Answers(), security);
+        this.calls = new InboundCalls(links::isMember);
     }
 
     private static ExecutorService threadNamed(String name) {
@@ -88,7 +92,7 @@ public final class NettyTransport implements Transport {
         channel.pipeline()
                 .addLast(FrameDecoder.limitedUntilAdmitted(FrameFormat.PEER_PREFACE))
                 .addLast(new InboundPeerHandler(
-                        settings, receiver.get(), inbound, refusals, admission, links, security));
+                        settings, receiver.get(), inbound, refusals, admission, links, calls, security));
     }
 
     @Override
@@ -109,6 +113,27 @@ public final class NettyTransport implements Transport {
                     + " bytes, this one has " + payload.size());
         }
         links.find(to).ifPresent(link -> link.send(Outgoing.of(payload)));
+    }
+
+    @Override
+    public CompletionStage<Result> call(NodeId to, ByteString request, long timeoutMs) {
+        if (request.size() > MAX_REQUEST_BYTES) {
+            throw new IllegalArgumentException(
+                    "a request has up to " + MAX_REQUEST_BYTES + " bytes, this one has " + request.size());
+        }
+        return links.find(to)
+                .map(link -> link.call(request, timeoutMs))
+                .orElseGet(() -> CompletableFuture.completedFuture(Failure.UNREACHABLE));
+    }
+
+    @Override
+    public void serve(Service service) {
+        calls.serve(service);
+    }
+
+    @Override
+    public Optional<Boolean> responds(NodeId member) {
+        return links.find(member).flatMap(PeerLink::responds);
     }
 
     @Override

@@ -132,6 +132,8 @@ final class OutboundPeerHandler extends ChannelDuplexHandler {
                 prove(ctx, frame.getChallenge().getChallenge());
             } else if (frame.hasHelloReply()) {
                 onHelloReply(ctx, frame.getHelloReply());
+            } else if (frame.hasCallReply() && welcomed) {
+                link.onCallReply(frame.getCallReply());
             } else if (frame.hasPong() && welcomed) {
                 onPong(ctx, frame.getPong().getNumber());
                 security.onMembersOfPeer(frame.getPong().getMembersMap().entrySet().stream()
@@ -139,6 +141,14 @@ final class OutboundPeerHandler extends ChannelDuplexHandler {
             }
         } finally {
             ReferenceCountUtil.release(payload);
+        }
+    }
+
+    /** A part of a long response shows that the peer is there, although its pongs wait behind that response. */
+    @Override
+    public void channelReadComplete(ChannelHandlerContext ctx) {
+        if (welcomed) {
+            lastHeardNanos = System.nanoTime();
         }
     }
 

@@ -2,9 +2,11 @@ package io.mqcontroller.raft.transport;
 
 import static io.mqcontroller.shared.log.Quoted.quoted;
 
+import com.google.protobuf.ByteString;
 import io.mqcontroller.proto.frame.FrameDecoder;
 import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.proto.frame.FrameWriter;
+import io.mqcontroller.proto.raft.CallReply;
 import io.mqcontroller.proto.raft.HelloRefusal;
 import io.mqcontroller.proto.release.Release;
 import io.mqcontroller.raft.core.NodeId;
@@ -22,6 +24,8 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
@@ -50,6 +54,9 @@ final class PeerLink {
     private static final long FIRST_PAUSE_MS = 20;
     private static final long LONGEST_PAUSE_MS = 1_000;
 
+    /** The release that introduced this format also introduced calls. Older ones would skip the frame, and never respond. */
+    private static final int FIRST_FORMAT_WITH_CALLS = 9;
+
     private enum State {
         IDLE,
         DIALLING,
@@ -69,6 +76,7 @@ final class PeerLink {
     private final Queue<Outgoing> queue = new ConcurrentLinkedQueue<>();
     private final AtomicLong queuedBytes = new AtomicLong();
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
+    private final OutboundCalls calls = new OutboundCalls();
 
     /** The newest format that the peer read when it last answered; until then, the one that every peer reads. */
     private volatile int format = Release.OLDEST_PEER_FORMAT;
@@ -85,13 +93,15 @@ final class PeerLink {
     /** Written by the event loop only. */
     private volatile State state = State.IDLE;
 
+    /** Why the attempts since the last connection have failed. Written by the event loop only. */
+    private volatile Optional<String> loggedFailure = Optional.empty();
+
     // Owned by the event loop.
     private InetSocketAddress address;
     private long failingSinceNanos;
     private Optional<Channel> channel = Optional.empty();
     private long pauseMs = FIRST_PAUSE_MS;
     private long notBeforeNanos = System.nanoTime();
-    private Optional<String> loggedFailure = Optional.empty();
 
     private record Reached(InetSocketAddress address, long roundTripMs) {}
 
@@ -172,6 +182,46 @@ final class PeerLink {
         if (drainScheduled.compareAndSet(false, true)) {
             onLoop(this::drain);
         }
+    }
+
+    /** See {@link PeerCalls#call}. From any thread. */
+    CompletionStage<PeerCalls.Result> call(ByteString request, long timeoutMs) {
+        CompletableFuture<PeerCalls.Result> result = calls.begin(timeoutMs);
+        if (!result.isDone()) {
+            onLoop(() -> {
+                if (state != State.READY) {
+                    greet();
+                    result.complete(PeerCalls.Failure.UNREACHABLE);
+                } else if (format < FIRST_FORMAT_WITH_CALLS) {
+                    result.complete(PeerCalls.Failure.TOO_OLD);
+                } else {
+                    calls.send(channel.orElseThrow(), request, result);
+                }
+            });
+        }
+        return result;
+    }
+
+    /** On the event loop. */
+    void onCallReply(CallReply reply) {
+        calls.onReply(reply);
+    }
+
+    /** See {@link PeerCalls#responds}. From any thread. */
+    Optional<Boolean> responds() {
+        if (state == State.READY) {
+            return Optional.of(true);
+        }
+        greet();
+        return loggedFailure.map(_ -> false);
+    }
+
+    private void disconnect() {
+        Optional<Channel> ended = channel;
+        // First, so that the end of this channel is not taken for a failure of the link.
+        channel = Optional.empty();
+        ended.ifPresent(Channel::close);
+        calls.onDisconnected();
     }
 
     private void onLoop(Runnable task) {
@@ -360,8 +410,7 @@ final class PeerLink {
 
     private void fail(String reason) {
         state = State.IDLE;
-        channel.ifPresent(Channel::close);
-        channel = Optional.empty();
+        disconnect();
         clearQueue();
         // A random part, so that members that lost each other at once don't dial in step.
         long pause = pauseMs + ThreadLocalRandom.current().nextLong(pauseMs);
@@ -385,8 +434,7 @@ final class PeerLink {
     void redial() {
         onLoop(() -> {
             if (state == State.READY) {
-                channel.ifPresent(Channel::close);
-                channel = Optional.empty();
+                disconnect();
                 state = State.IDLE;
                 dial();
             }
@@ -396,8 +444,7 @@ final class PeerLink {
     void close() {
         onLoop(() -> {
             state = State.CLOSED;
-            channel.ifPresent(Channel::close);
-            channel = Optional.empty();
+            disconnect();
             clearQueue();
         });
     }

@@ -62,6 +62,11 @@ final class PeerLinks implements AutoCloseable {
         return Optional.ofNullable(link == null ? unknown.get(peer) : link);
     }
 
+    /** Whether the configuration that is known here names this peer. */
+    boolean isMember(NodeId peer) {
+        return named.containsKey(peer);
+    }
+
     /**
      * Keeps links to these members from now on, and to no others. An empty address stands for the one given at start.
      */

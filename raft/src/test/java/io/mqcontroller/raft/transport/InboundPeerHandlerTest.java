@@ -78,6 +78,7 @@ class InboundPeerHandlerTest {
                         public void onGone(NodeId peer) {}
                     },
                     PeerSecurity.NONE),
+            new InboundCalls(peer -> false),
             PeerSecurity.NONE));
 
     @AfterEach

@@ -10,6 +10,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import com.google.protobuf.ByteString;
 import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.proto.raft.HelloReply;
 import io.mqcontroller.proto.raft.PeerFrame;
@@ -22,6 +23,7 @@ import io.mqcontroller.raft.core.LogPosition;
 import io.mqcontroller.raft.core.Message;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.core.ProposalId;
+import io.mqcontroller.raft.transport.PeerCalls.Failure;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -34,10 +36,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
@@ -194,6 +198,91 @@ class NettyTransportTest {
         }
         await().atMost(PATIENCE).until(() -> n1.receivedBut(GREETING).size() == sent.size());
         assertEquals(sent, n1.receivedBut(GREETING));
+    }
+
+    @Test
+    void aCallGetsItsResponseWithoutAConnectionInTheOtherDirection() throws Exception {
+        End n1 = new End("c", N1, N0, freePort());
+        End n0 = new End("c", N0, N1, n1.listen(0).port());
+        assertEquals(Failure.UNREACHABLE, call(n0, "dials").get());
+        await().atMost(PATIENCE).until(() -> n0.transport.responds(N1).orElse(false));
+        assertEquals(Failure.REJECTED, call(n0, "no service yet").get());
+
+        n1.transport.serve((from, request) -> CompletableFuture.completedFuture(
+                ByteString.copyFrom(new byte[Integer.parseInt(request.toStringUtf8())])));
+
+        int largest = PeerCalls.MAX_RESPONSE_BYTES;
+        assertEquals(
+                new PeerCalls.Response(ByteString.copyFrom(new byte[largest])),
+                call(n0, Integer.toString(largest)).get());
+        assertEquals(
+                Failure.NO_RESPONSE, call(n0, Integer.toString(largest + 1)).get());
+        assertEquals(Failure.NO_RESPONSE, call(n0, "the service throws").get());
+        assertEquals(new PeerCalls.Response(ByteString.EMPTY), call(n0, "0").get());
+        assertThrows(IllegalArgumentException.class, () -> call(n0, "x".repeat(PeerCalls.MAX_REQUEST_BYTES + 1)));
+    }
+
+    @Test
+    void pendingCallsAreBoundedAndEndWithTheirTimeOrTheirConnection() throws Exception {
+        End n1 = new End("c", N1, N0, freePort());
+        PeerListener listener = n1.listen(0);
+        End n0 = new End("c", N0, N1, listener.port());
+        Queue<NodeId> callers = new ConcurrentLinkedQueue<>();
+        n1.transport.serve((from, request) -> {
+            callers.add(from);
+            return new CompletableFuture<>();
+        });
+        sendUntilReceived(n0, n1);
+
+        List<CompletableFuture<PeerCalls.Result>> pending = Stream.generate(() -> call(n0, "hangs"))
+                .limit(PeerCalls.MAX_PENDING)
+                .toList();
+        assertEquals(Failure.REJECTED, call(n0, "one too many").get());
+        await().atMost(PATIENCE).until(() -> callers.size() == pending.size());
+        assertEquals(Set.of(N0), Set.copyOf(callers));
+
+        n0.transport.redial();
+        for (CompletableFuture<PeerCalls.Result> call : pending) {
+            assertEquals(Failure.NO_RESPONSE, call.get(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+        }
+        await().atMost(PATIENCE).until(() -> n0.transport.responds(N1).orElse(false));
+        assertEquals(
+                Failure.NO_RESPONSE,
+                n0.transport.call(N1, ByteString.EMPTY, 1).toCompletableFuture().get());
+
+        listener.close();
+        n1.transport.close();
+        await().atMost(PATIENCE).until(() -> n0.transport.responds(N1).equals(Optional.of(false)));
+    }
+
+    @Test
+    void aPeerOutsideTheConfigurationCannotCall() throws Exception {
+        End n1 = new End("c", N1, new NodeId("another"), freePort());
+        End n0 = new End("c", N0, N1, n1.listen(0).port());
+        n1.transport.serve((from, request) -> CompletableFuture.completedFuture(request));
+        sendUntilReceived(n0, n1);
+
+        assertEquals(Failure.REJECTED, call(n0, "request").get());
+    }
+
+    @Test
+    void aPeerOfTheOldestReleaseGetsNoCall() throws Exception {
+        try (ServerSocket old = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            End n0 = new End("c", N0, N1, old.getLocalPort());
+            n0.transport.greet();
+            try (Socket dialled = old.accept()) {
+                welcome(dialled);
+                await().atMost(PATIENCE).until(() -> n0.transport.responds(N1).orElse(false));
+
+                assertEquals(Failure.TOO_OLD, call(n0, "request").get());
+            }
+        }
+    }
+
+    private static CompletableFuture<PeerCalls.Result> call(End from, String request) {
+        return from.transport
+                .call(N1, ByteString.copyFromUtf8(request), 2 * PATIENCE.toMillis())
+                .toCompletableFuture();
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.mqcontroller.mqctl;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.mqctl.group.events.EventReports;
@@ -215,7 +214,7 @@ class EventsTest {
         try (CtlHarness ctl = new CtlHarness(request -> answer(ELECTION))) {
             assertEquals(0, ctl.run("events", "C/broker-a", "-o", "json"));
             assertTrue(ctl.output().contains("\"durationMs\" : 130"), ctl.output());
-            assertFalse(ctl.output().contains("10.0.0.5"), ctl.output());
+            assertTrue(ctl.output().contains("\"2\" : \"10.0.0.5:10911\""), ctl.output());
             assertTrue(ctl.output().contains("\"2, in sync: alive, epoch 4, offset 500\""), ctl.output());
         }
     }

@@ -33,12 +33,16 @@ public final class EventJson {
                     "askedBy",
                     "what",
                     "key",
-                    "causeCode")
+                    "causeCode",
+                    "user",
+                    "sourceHost",
+                    "count",
+                    "machine")
             .nullUnless(event -> event.getKind() == EventKind.LEADER_CHANGED, "leader")
             .nullUnless(
                     event -> ROLES.contains(event.getKind()) && event.hasGroup(), "masterEpoch", "syncStateSetEpoch")
             .nullUnless(event -> !event.getKey().isEmpty(), "valueBefore", "value")
-            .omit("ordinal", "decidedHere", "addresses");
+            .omit("ordinal", "decidedHere", "amendedIndex", "serial");
 
     private EventJson() {}
 

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.mqcontroller.shared.broker.Measurements;
 import io.mqcontroller.shared.net.Addresses;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,15 +62,18 @@ class LayersTest {
         slices().matching("io.mqcontroller.(*).(**)").should().beFreeOfCycles().check(CLASSES);
     }
 
+    /** A protobuf message is an immutable value. The rules read an agent's status as it arrives, so that no second type must mirror it. */
     @Test
-    void thePurePackagesImportOnlyJavaCollectionsAndEachOther() {
+    void thePurePackagesImportOnlyValuesAndEachOther() {
         classes()
                 .that()
                 .resideInAnyPackage(PURE)
                 .should()
                 .onlyDependOnClassesThat(
                         resideInAnyPackage("java..", "org.jspecify..", "org.pcollections..", PURE[0], PURE[1])
-                                .or(equivalentTo(Addresses.class)))
+                                .or(resideInAnyPackage("io.mqcontroller.proto.controller"))
+                                .or(equivalentTo(Addresses.class))
+                                .or(equivalentTo(Measurements.class)))
                 .check(CLASSES);
     }
 

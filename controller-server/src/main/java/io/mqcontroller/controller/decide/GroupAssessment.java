@@ -50,7 +50,7 @@ public record GroupAssessment(
     }
 
     public GroupHealth health() {
-        return new GroupHealth(group, id -> agents.apply(id).health());
+        return new GroupHealth(group, agents);
     }
 
     public boolean acceptsWrites() {
@@ -77,10 +77,10 @@ public record GroupAssessment(
                 : live.of(master.id()).epoch() > group.masterEpoch()) {
             return Optional.of(new Finding(Reason.MASTER_NOT_CONFIRMED, List.of(master.id())));
         }
-        if (!agents.apply(master.id()).store().rejection().isEmpty()) {
+        if (!agents.apply(master.id()).status().getStoreRejection().isEmpty()) {
             return Optional.of(new Finding(Reason.STORE_REJECTS_WRITES, List.of(master.id())));
         }
-        if (agents.apply(master.id()).health().readOnly()) {
+        if (agents.apply(master.id()).health().getReadOnly()) {
             return Optional.of(new Finding(Reason.MASTER_READ_ONLY, List.of(master.id())));
         }
         return copies().inSync() < minInSyncReplicas(master.id())
@@ -155,7 +155,7 @@ public record GroupAssessment(
         addIfAny(
                 found,
                 Reason.DISK_NEARLY_FULL,
-                those(id -> live.isAlive(id) && agents.apply(id).store().diskNearlyFull()));
+                those(id -> live.isAlive(id) && agents.apply(id).status().getDiskNearlyFull()));
         addIfAny(found, Reason.IDENTITY_CONFLICT, those(isCopied));
         if (live.isMasterAlive(group)) {
             whyNoFailover().ifPresent(found::add);

@@ -5,58 +5,65 @@ import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupProblem.Reason;
 import io.mqcontroller.controller.state.Replica;
+import io.mqcontroller.proto.controller.DroppedMessages;
+import io.mqcontroller.proto.controller.FailedAddress;
+import io.mqcontroller.proto.controller.ReplicaHealth;
+import io.mqcontroller.shared.broker.Measurements;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Judges by what the agents measure whether a group's sends and deliveries succeed, and which slaves would fail as master. */
 @NullMarked
-public record GroupHealth(BrokerGroup group, Function<BrokerId, HealthFacts> facts) {
+public record GroupHealth(BrokerGroup group, Function<BrokerId, AgentFacts> facts) {
     /** On equal disks a master waits up to twice as long, because a write may arrive during a sync. */
     private static final int MUCH_SLOWER = 4;
 
     /** A single replica that cannot reach the master may be partitioned itself. */
     private static final int MIN_WITNESSES = 2;
 
+    /** The {@code broker_id} in the failed check of a name server. */
+    private static final long NAME_SERVER = 0;
+
     /** Far above what synchronized clocks and an uncorrected network delay differ by. */
     public static final long MAX_CLOCK_SKEW_MS = 5_000;
 
     /** Why the slave would fail as master. Only members count as witnesses: another replica may be partitioned itself. */
     public Optional<String> whyUnready(BrokerId id) {
-        HealthFacts own = facts.apply(id);
+        ReplicaHealth own = health(id);
         if (group.isMaster(id)) {
             return Optional.empty();
         } else if (isReadOnlySlave(id)) {
             return Optional.of(readOnly(id));
-        } else if (own.deliveries().writeOnly()
-                && !members().allMatch(other -> facts.apply(other).deliveries().writeOnly())) {
+        } else if (own.getWriteOnly() && !members().map(this::health).allMatch(ReplicaHealth::getWriteOnly)) {
             return Optional.of(writeOnly(id));
         } else if (clockSkewMs(id).isPresent()
                 && members().anyMatch(other -> clockSkewMs(other).isEmpty())) {
             return wrongClock(id);
-        } else if (own.slowDisk() && members().anyMatch(other -> isMuchFaster(other, id))) {
+        } else if (own.getSlowDisk() && members().anyMatch(other -> isMuchFaster(other, id))) {
             return Optional.of(slowDisk(id));
-        } else if (own.noRoute()
-                && members().map(facts).anyMatch(other -> !other.noRoute() && !other.equals(HealthFacts.UNKNOWN))) {
-            return failures(id, Optional.empty()).findFirst();
+        } else if (own.getNoRoute()
+                && members()
+                        .anyMatch(other -> isMeasured(other) && !health(other).getNoRoute())) {
+            return failures(id, NAME_SERVER).findFirst();
         }
-        return members().flatMap(witness -> failures(witness, Optional.of(id))).findFirst();
+        return members().flatMap(witness -> failures(witness, id.value())).findFirst();
     }
 
     /** Whether the slave would reject sends as master, unlike another member. */
     boolean isReadOnlySlave(BrokerId id) {
-        return facts.apply(id).readOnly() && !members().map(facts).allMatch(HealthFacts::readOnly);
+        return health(id).getReadOnly() && !members().map(this::health).allMatch(ReplicaHealth::getReadOnly);
     }
 
     /** Whether the first replica is known to sync its commit log much faster than the second. */
     public boolean isMuchFaster(BrokerId id, BrokerId than) {
-        return facts.apply(id).syncWaitMs().orElse(Long.MAX_VALUE)
-                < facts.apply(than).syncWaitMs().orElse(0) / MUCH_SLOWER;
+        return isMeasured(id) && health(id).getSyncWaitMs() < health(than).getSyncWaitMs() / MUCH_SLOWER;
     }
 
     /**
@@ -97,26 +104,35 @@ public record GroupHealth(BrokerGroup group, Function<BrokerId, HealthFacts> fac
 
     /** Counts also while the group has no master. */
     Optional<Finding> drops() {
-        return drops(Reason.MESSAGES_DELETED, HealthFacts.Deliveries::deleted)
-                .or(() -> drops(Reason.MESSAGES_DROPPED, HealthFacts.Deliveries::dropped));
+        return drops(
+                        Reason.MESSAGES_DELETED,
+                        own -> !own.getDropped().getUnconsumed().isEmpty(),
+                        DroppedMessages::getUnconsumed)
+                .or(() -> drops(Reason.MESSAGES_DROPPED, ReplicaHealth::hasDropped, DroppedMessages::getLast));
     }
 
-    private Optional<Finding> drops(Reason reason, Function<HealthFacts.Deliveries, Optional<String>> kind) {
-        List<BrokerId> dropping = replicas()
-                .filter(id -> kind.apply(facts.apply(id).deliveries()).isPresent())
-                .toList();
+    private Optional<Finding> drops(
+            Reason reason, Predicate<ReplicaHealth> applies, Function<DroppedMessages, String> detail) {
+        List<BrokerId> dropping =
+                replicas().filter(id -> applies.test(health(id))).toList();
         return dropping.stream()
-                .flatMap(id -> kind.apply(facts.apply(id).deliveries()).stream())
                 .findFirst()
-                .map(detail -> new Finding(reason, dropping, detail));
+                .map(first ->
+                        new Finding(reason, dropping, detail.apply(health(first).getDropped())));
     }
 
     private void addDeliveryProblems(List<Finding> found, BrokerId master) {
-        HealthFacts.Deliveries own = facts.apply(master).deliveries();
+        ReplicaHealth own = health(master);
         // Consumers stop pulling once the routes show the permission, so there may be no rejections to count.
-        (own.writeOnly() ? Optional.of(writeOnly(master)) : own.pullFailure())
-                .ifPresent(detail -> found.add(new Finding(Reason.PULLS_FAIL, List.of(master), detail)));
-        own.overdue().ifPresent(detail -> found.add(new Finding(Reason.DELIVERIES_OVERDUE, List.of(master), detail)));
+        if (own.getWriteOnly() || own.getPullsFail()) {
+            String detail = own.getWriteOnly() ? writeOnly(master) : own.getPullFailure();
+            found.add(new Finding(Reason.PULLS_FAIL, List.of(master), detail));
+        }
+        if (own.getDeliveriesOverdue()) {
+            // The text names no age, because a problem's words must not change while nothing happens.
+            String kind = Measurements.mostOverdue(own.getOverdue()).getKey();
+            found.add(new Finding(Reason.DELIVERIES_OVERDUE, List.of(master), "the oldest is a " + kind + " message"));
+        }
     }
 
     List<Finding> problems() {
@@ -125,8 +141,8 @@ public record GroupHealth(BrokerGroup group, Function<BrokerId, HealthFacts> fac
         replicas()
                 .filter(this::failsMostSends)
                 .findFirst()
-                .ifPresent(id -> found.add(new Finding(
-                        Reason.SENDS_FAIL, List.of(id), facts.apply(id).sends().lastFailure())));
+                .ifPresent(id -> found.add(
+                        new Finding(Reason.SENDS_FAIL, List.of(id), health(id).getSendFailure())));
         group.masterReplica()
                 .ifPresent(master -> whyNoRouteTo(master)
                         .ifPresent(detail -> found.add(new Finding(Reason.NO_ROUTE, List.of(master.id()), detail))));
@@ -141,29 +157,27 @@ public record GroupHealth(BrokerGroup group, Function<BrokerId, HealthFacts> fac
 
     /** A master cannot count the sends that do not reach it, so the other replicas stand in for its clients. */
     private Optional<String> whyNoRouteTo(Replica master) {
-        HealthFacts own = facts.apply(master.id());
-        if (own.noRoute()) {
-            return Optional.of(
-                    failures(master.id(), Optional.empty()).findFirst().orElse(""));
+        ReplicaHealth own = health(master.id());
+        if (own.getNoRoute()) {
+            return Optional.of(failures(master.id(), NAME_SERVER).findFirst().orElse(""));
         }
         List<String> reports = replicas()
-                .flatMap(witness -> facts.apply(witness).failedChecks().stream()
-                        .filter(check -> check.address().equals(master.address()))
-                        .map(check -> check.text(witness)))
+                .flatMap(witness -> failedChecks(witness)
+                        .filter(check -> check.getAddress().equals(master.address()))
+                        .map(check -> describe(check, witness)))
                 .toList();
         return reports.size() >= MIN_WITNESSES
-                        && !own.equals(HealthFacts.UNKNOWN)
-                        && own.sends().acknowledged() == 0
+                        && isMeasured(master.id())
+                        && own.getRecentSends().getAcknowledged() == 0
                 ? Optional.of(reports.get(0))
                 : Optional.empty();
     }
 
     /** The failed checks of the replica's agent. */
     private List<String> warnings(BrokerId id) {
-        HealthFacts own = facts.apply(id);
         return Stream.of(
-                        own.failedChecks().stream().map(check -> check.text(id)),
-                        Stream.of(slowDisk(id)).filter(any -> own.slowDisk()),
+                        failedChecks(id).map(check -> describe(check, id)),
+                        Stream.of(slowDisk(id)).filter(any -> health(id).getSlowDisk()),
                         wrongClock(id).stream())
                 .flatMap(texts -> texts)
                 .toList();
@@ -171,27 +185,54 @@ public record GroupHealth(BrokerGroup group, Function<BrokerId, HealthFacts> fac
 
     /** Why the replica cannot replicate, if that is the master's address. Its other reports are then only consequences. */
     public Optional<String> whyMasterIsUnreachable(BrokerId id) {
-        return group.master()
-                .flatMap(master -> failures(id, Optional.of(master)).findFirst());
+        return group.master().flatMap(master -> failures(id, master.value()).findFirst());
     }
 
     /** A slave rightly rejects a client that ignores the routes, so its failures must clearly outnumber the successes. */
     private boolean failsMostSends(BrokerId id) {
-        HealthFacts.Sends own = facts.apply(id).sends();
-        return own.failing()
+        return sendsFail(id)
                 && (group.isMaster(id)
-                        || own.failed() / 2
+                        || Measurements.failed(health(id).getRecentSends()) / 2
                                 > replicas()
-                                        .map(other -> facts.apply(other).sends())
-                                        .filter(sends -> !sends.failing())
-                                        .mapToLong(HealthFacts.Sends::acknowledged)
+                                        .filter(other -> !sendsFail(other))
+                                        .mapToLong(other ->
+                                                health(other).getRecentSends().getAcknowledged())
                                         .sum());
     }
 
-    private Stream<String> failures(BrokerId witness, Optional<BrokerId> target) {
-        return facts.apply(witness).failedChecks().stream()
-                .filter(check -> check.replica().equals(target))
-                .map(check -> check.text(witness));
+    private boolean sendsFail(BrokerId id) {
+        return health(id).getSendsFail() && isCurrent(id);
+    }
+
+    private Stream<String> failures(BrokerId witness, long target) {
+        return failedChecks(witness)
+                .filter(check -> check.getBrokerId() == target)
+                .map(check -> describe(check, witness));
+    }
+
+    private Stream<FailedAddress> failedChecks(BrokerId witness) {
+        return health(witness).getFailedChecksList().stream()
+                .filter(check -> check.getBrokerId() == NAME_SERVER || isCurrent(witness));
+    }
+
+    /** What an agent has found about its sends and about other replicas says nothing about a newer SyncStateSet. */
+    private boolean isCurrent(BrokerId id) {
+        return health(id).getSyncStateSetEpoch() == group.syncStateSet().epoch();
+    }
+
+    private boolean isMeasured(BrokerId id) {
+        return facts.apply(id).status().hasHealth();
+    }
+
+    private ReplicaHealth health(BrokerId id) {
+        return facts.apply(id).health();
+    }
+
+    private static String describe(FailedAddress check, BrokerId by) {
+        String target =
+                check.getBrokerId() == NAME_SERVER ? "the name server " : "replica " + check.getBrokerId() + " at ";
+        return (check.getBrokerId() == by.value() ? "" : "replica " + by + " cannot use ") + target + check.getAddress()
+                + ": " + check.getReason();
     }
 
     /** The obstacle of a slave that an operator has closed for writes. */

@@ -10,11 +10,9 @@ import io.mqcontroller.controller.api.SlaveLag;
 import io.mqcontroller.controller.api.SlaveView;
 import io.mqcontroller.controller.decide.AgentFacts;
 import io.mqcontroller.controller.decide.GroupHealth;
-import io.mqcontroller.controller.decide.HealthFacts;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupKey;
-import io.mqcontroller.controller.state.StoreCondition;
 import io.mqcontroller.controller.state.Unfitness;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.ClockReading;
@@ -25,6 +23,7 @@ import io.mqcontroller.proto.controller.ReplicaHealth;
 import io.mqcontroller.proto.controller.SendCounts;
 import io.mqcontroller.proto.controller.SlaveStatus;
 import io.mqcontroller.proto.controller.WorkProgress;
+import io.mqcontroller.shared.broker.Measurements;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -77,10 +76,6 @@ public final class AgentStatuses {
         /** The old object if it says the same. */
         private static <T> T newer(T before, T now) {
             return before.equals(now) ? before : now;
-        }
-
-        private StoreCondition store() {
-            return new StoreCondition(status.getStoreRejection(), status.getDiskNearlyFull());
         }
     }
 
@@ -200,57 +195,12 @@ public final class AgentStatuses {
         return said == null
                 ? AgentFacts.unreported(lagBytes)
                 : new AgentFacts(
+                        said.status,
                         said.unfit,
-                        said.status.getDurability().getMinInSyncReplicas(),
                         said.writableEpoch != group.masterEpoch(),
                         said.knowsHandOver,
-                        isLogDamaged(said.status),
-                        said.store(),
-                        healthOf(group, id),
+                        said.status.hasHealth() ? said.clock.offsetFrom(leaderOriginMs) : OptionalLong.empty(),
                         lagBytes);
-    }
-
-    private HealthFacts healthOf(BrokerGroup group, BrokerId id) {
-        Said said = agents.get(new ReplicaKey(group.key(), id));
-        if (said == null || !said.status.hasHealth()) {
-            return HealthFacts.UNKNOWN;
-        }
-        ReplicaHealth health = said.status.getHealth();
-        boolean current = health.getSyncStateSetEpoch() == group.syncStateSet().epoch();
-        return new HealthFacts(
-                new HealthFacts.Sends(
-                        health.getRecentSends().getAcknowledged(),
-                        GroupSends.failed(health.getRecentSends()),
-                        current && health.getSendsFail(),
-                        health.getSendFailure()),
-                OptionalLong.of(health.getSyncWaitMs()),
-                health.getSlowDisk(),
-                health.getReadOnly(),
-                health.getFailedChecksList().stream()
-                        .filter(check -> current || check.getBrokerId() == 0)
-                        .map(check -> new HealthFacts.Check(
-                                Optional.of(check.getBrokerId())
-                                        .filter(target -> target > 0)
-                                        .map(BrokerId::new),
-                                check.getAddress(),
-                                check.getReason()))
-                        .toList(),
-                health.getNoRoute(),
-                deliveriesOf(health),
-                said.clock.offsetFrom(leaderOriginMs));
-    }
-
-    /** The texts name no age, because a problem's words must not change while nothing happens. */
-    private static HealthFacts.Deliveries deliveriesOf(ReplicaHealth health) {
-        return new HealthFacts.Deliveries(
-                health.getWriteOnly(),
-                health.getPullsFail() ? Optional.of(health.getPullFailure()) : Optional.empty(),
-                health.getDeliveriesOverdue()
-                        ? Optional.of(
-                                "the oldest is a " + GroupDeliveries.mostOverdue(health.getOverdue()) + " message")
-                        : Optional.empty(),
-                health.hasDropped() ? Optional.of(health.getDropped().getLast()) : Optional.empty(),
-                Optional.of(health.getDropped().getUnconsumed()).filter(text -> !text.isEmpty()));
     }
 
     private static boolean hasFindings(Said said) {
@@ -271,7 +221,7 @@ public final class AgentStatuses {
         for (BrokerId other : group.replicas().keySet()) {
             Said said = agents.get(new ReplicaKey(group.key(), other));
             if (said != null && hasFindings(said)) {
-                return new GroupHealth(group, replica -> healthOf(group, replica))
+                return new GroupHealth(group, replica -> factsOf(group, replica))
                         .whyUnready(id)
                         .isPresent();
             }
@@ -284,11 +234,11 @@ public final class AgentStatuses {
         Said said = agents.get(key);
         ReplicaHealth now = heartbeat.status().getHealth();
         return said == null
-                ? GroupSends.failed(now.getRecentSends())
+                ? Measurements.failed(now.getRecentSends())
                 : Math.max(
                         0,
-                        GroupSends.failed(now.getSends())
-                                - GroupSends.failed(said.status.getHealth().getSends()));
+                        Measurements.failed(now.getSends())
+                                - Measurements.failed(said.status.getHealth().getSends()));
     }
 
     /** Whether the agent reports nothing that could be a problem in a group whose replicas are all alive and in sync. */
@@ -299,7 +249,8 @@ public final class AgentStatuses {
                                 < Math.max(2, group.replicas().size())
                         && !isLogDamaged(said.status)
                         && !hasFindings(said)
-                        && said.store().equals(StoreCondition.HEALTHY)
+                        && said.status.getStoreRejection().isEmpty()
+                        && !said.status.getDiskNearlyFull()
                         && (!group.isMaster(id) || said.writableEpoch == group.masterEpoch()));
     }
 

@@ -36,7 +36,7 @@ final class StrandedMembers {
         return group.syncStateSet().members().size() == 1
                 && assessment.health().whyMasterIsUnreachable(id).isPresent()
                 && assessment.health().whyUnready(id).isEmpty()
-                && assessment.agents().apply(id).store().rejection().isEmpty();
+                && assessment.agents().apply(id).status().getStoreRejection().isEmpty();
     }
 
     /** The replicas to which the master should give way now. */

@@ -59,6 +59,7 @@ import io.mqcontroller.proto.controller.TruncationAction;
 import io.mqcontroller.proto.controller.TruncationRequest;
 import io.mqcontroller.raft.transport.HostPort;
 import io.mqcontroller.server.port.BadRequestException;
+import io.mqcontroller.shared.broker.MessageBounds;
 import io.mqcontroller.shared.net.AddressRanges;
 import io.mqcontroller.shared.net.Addresses;
 import io.mqcontroller.wire.UnfitnessReader;
@@ -68,7 +69,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 /**
  * Translates protobuf requests of one connection into those of the controller. Refuses invalid fields before the controller
@@ -76,7 +76,6 @@ import java.util.regex.Pattern;
  */
 public final class AgentRequests {
     private static final long MAX_SWITCH_OVER_LIMIT_MS = 60_000;
-    private static final Pattern UNPRINTABLE = Pattern.compile("\\p{Cc}");
 
     private final boolean tool;
     private final String remote;
@@ -250,7 +249,7 @@ public final class AgentRequests {
     public BrokerStarting brokerStarting(StartingBroker report) throws BadRequestException {
         GroupKey group = group(report.getGroup());
         address("address", report.getAddress());
-        return new BrokerStarting(group, StatusBounds.bound(report), connection.origin());
+        return new BrokerStarting(group, MessageBounds.bound(report), connection.origin());
     }
 
     public AlterSyncStateSet alterSyncStateSet(AlterSyncStateSetRequest request) throws BadRequestException {
@@ -353,7 +352,7 @@ public final class AgentRequests {
                 request.hasGroup() ? Optional.of(group(request.getGroup())) : Optional.empty(),
                 request.getDurationMs(),
                 cut(remote),
-                printable(request.getReason()));
+                MessageBounds.printable(request.getReason()));
     }
 
     public AdmitHost admitHost(AdmitHostRequest request) throws BadRequestException {
@@ -473,12 +472,6 @@ public final class AgentRequests {
 
     /** Shortens a text for the log and for people, and removes control characters. */
     static String cut(String reason) {
-        return printable(reason).replace('"', ' ');
-    }
-
-    /** Keeps double quotes, so a log line must replace them. */
-    static String printable(String text) {
-        String part = text.length() > Limits.MAX_TEXT_LENGTH ? text.substring(0, Limits.MAX_TEXT_LENGTH) : text;
-        return UNPRINTABLE.matcher(part).replaceAll(" ");
+        return MessageBounds.printable(reason).replace('"', ' ');
     }
 }

@@ -16,7 +16,6 @@ import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
-import io.mqcontroller.controller.state.StoreCondition;
 import io.mqcontroller.controller.state.Unfitness;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.DurabilitySettings;
@@ -70,7 +69,8 @@ final class Agents {
         boolean masterGone;
         boolean masterUnreachable;
         Candidacy candidacy = Candidacy.UNKNOWN;
-        StoreCondition store = StoreCondition.HEALTHY;
+        String storeRejection = "";
+        boolean diskNearlyFull;
         List<String> unreplicatedFeatures = List.of();
         KnownState known = KnownState.UNKNOWN;
 
@@ -102,8 +102,8 @@ final class Agents {
                             .setFileReservedHours(72)
                             .setLeaseMode("safe")
                             .addAllUnreplicatedFeatures(unreplicatedFeatures))
-                    .setStoreRejection(store.rejection())
-                    .setDiskNearlyFull(store.diskNearlyFull())
+                    .setStoreRejection(storeRejection)
+                    .setDiskNearlyFull(diskNearlyFull)
                     .build();
         }
 

@@ -16,7 +16,6 @@ import io.mqcontroller.controller.loop.CoreHarness.Answer;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
-import io.mqcontroller.controller.state.StoreCondition;
 import io.mqcontroller.controller.state.SyncStateSet;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.LogComparison;
@@ -99,13 +98,14 @@ class GroupAssessmentTest {
 
     @Test
     void aGroupWhoseDisksFillUpIsWarnedAboutAndThenAcceptsNoWrites() {
-        reportFromAll(agent -> agent.store = new StoreCondition("", true));
+        reportFromAll(agent -> agent.diskNearlyFull = true);
         ctl.expect(0, "health");
         ctl.expect(0, "group describe g", "running out of disk space on replicas 1, 2, 3", "BrokerDiskNearlyFull");
 
         reportFromAll(agent -> {
             agent.unfit = "its disk is full";
-            agent.store = new StoreCondition(agent.unfit, true);
+            agent.storeRejection = agent.unfit;
+            agent.diskNearlyFull = true;
         });
         ctl.expect(1, "health", "accepts no writes");
         ctl.expect(0, "group describe g", "is full or has failed", "BrokerStoreRejectsWrites");
@@ -114,7 +114,8 @@ class GroupAssessmentTest {
 
     @Test
     void aGroupsReportShowsAProblemAtOnceAndTheSummaryWithinASecond() {
-        one.store = new StoreCondition("its disk is full", true);
+        one.storeRejection = "its disk is full";
+        one.diskNearlyFull = true;
         one.report(2, 1, one.status.getSlavesList());
         one.beat();
         ctl.expect(0, "group describe g", "is full or has failed");

@@ -59,12 +59,6 @@ public interface ControllerObserver {
     /** A request for {@code useCase} was refused. */
     default void onRefused(String useCase, Refusal refusal) {}
 
-    /** One turn of the loop took in this many events at once. */
-    default void onTurn(int events) {}
-
-    /** A batch of decisions was proposed; this many answers wait for it. */
-    default void onProposed(int records, int answers) {}
-
     /** Something was dropped or refused because the mailbox was full. Called on the thread that offered it. */
     default void onMailboxFull(String what) {}
 

@@ -134,8 +134,7 @@ public final class ControllerCore {
         this.consensus = consensus;
         this.observer = observer;
         clock = new LoopClock(ControllerSettings.STALL_MS, wallMs);
-        log = new DecisionLog(
-                consensus, observer, ControllerSettings.MAX_INFLIGHT_PROPOSALS, settings.maxBatchRecords());
+        log = new DecisionLog(consensus, ControllerSettings.MAX_INFLIGHT_PROPOSALS, settings.maxBatchRecords());
         liveness = new ReplicaLiveness(consensus.self(), settings.values());
         lags = new SlaveLags(liveness, agents);
         LeaseSettings lease = new LeaseSettings(settings.get(Settings.MASTER_LEASE));
@@ -286,7 +285,6 @@ public final class ControllerCore {
         guarded("relay", forwarding::advance);
         log.flush();
         guarded("view", view::advance);
-        observer.onTurn(events.size());
     }
 
     /** The monotonic time at which a turn is due even if nothing happens. */

@@ -1,6 +1,5 @@
 package io.mqcontroller.controller.replication;
 
-import io.mqcontroller.controller.api.ControllerObserver;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.ClusterMetadata;
@@ -37,7 +36,6 @@ public final class DecisionLog {
             "too many changes are waiting to be replicated; nothing was changed; try again";
 
     private final Consensus consensus;
-    private final ControllerObserver observer;
     private final int maxInflight;
     private final int maxBatchRecords;
 
@@ -73,9 +71,8 @@ public final class DecisionLog {
      * @param maxInflight limit of uncommitted proposals
      * @param maxBatchRecords limit of records in a proposal; a single decision may have more
      */
-    public DecisionLog(Consensus consensus, ControllerObserver observer, int maxInflight, int maxBatchRecords) {
+    public DecisionLog(Consensus consensus, int maxInflight, int maxBatchRecords) {
         this.consensus = consensus;
-        this.observer = observer;
         this.maxInflight = maxInflight;
         this.maxBatchRecords = maxBatchRecords;
     }
@@ -236,7 +233,6 @@ public final class DecisionLog {
             batch.number = nextNumber++;
             batch.sequence = nextSequence++;
             inflight.add(batch);
-            observer.onProposed(batch.records.size(), batch.replies.size());
             consensus.propose(batch.number, RecordCodec.encode(new DecidedBatch(term, batch.sequence, batch.records)));
         }
         if (!waitingReads.isEmpty() && reads.isEmpty()) {

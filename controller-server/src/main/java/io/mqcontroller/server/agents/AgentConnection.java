@@ -221,7 +221,7 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
         challenge = SecretProof.random();
         ServerFrame.Builder answer = router.hello(frame.getHello(), challenge);
         StatusCode code = answer.getStatus().getCode();
-        observer.onRequest(ClientFrame.KindCase.HELLO, code, 0);
+        observer.onRequest(ClientFrame.KindCase.HELLO, code);
         // Agents decide by this answer whether they stay with this controller, before their proof is answered.
         if (known || ofAgent) {
             leaderAtHello = router.leader();
@@ -258,7 +258,6 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
     }
 
     private void serveRequest(ClientFrame frame) {
-        long startedNanos = System.nanoTime();
         int weight = frame.hasOperator() ? OPERATOR_WEIGHT : 1;
         connection.beginRequest(weight);
         // As in RocketMQ's protocol, a broker's certificate decides. Its secret may be one that only its group knows.
@@ -272,11 +271,8 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
             requests = router.requestsOf(id, hello, caller);
         }
         requests.setOrigin(origin.of(ClientRights.callerOf(frame, caller)));
-        boolean permitted = router.serve(
-                frame,
-                requests,
-                caller,
-                maker -> connection.answer(weight, () -> complete(frame, maker, startedNanos)));
+        boolean permitted =
+                router.serve(frame, requests, caller, maker -> connection.answer(weight, () -> complete(frame, maker)));
         if (permitted && frame.hasHeartbeat() && replica.isEmpty()) {
             GroupName group = frame.getHeartbeat().getGroup();
             replica = ClientText.cut(group.getCluster() + "/" + group.getBrokerName(), Limits.MAX_TEXT_LENGTH)
@@ -301,7 +297,7 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
         }
     }
 
-    private void complete(ClientFrame frame, Supplier<ServerFrame.Builder> maker, long startedNanos) {
+    private void complete(ClientFrame frame, Supplier<ServerFrame.Builder> maker) {
         ServerFrame.Builder answer;
         try {
             answer = maker.get();
@@ -321,7 +317,7 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
                             ServedConnection.tooLong(written.getSerializedSize(), FrameFormat.MAX_PAYLOAD_BYTES)));
         }
         redirected |= written.getStatus().getCode() == StatusCode.NOT_LEADER;
-        observer.onRequest(frame.getKindCase(), written.getStatus().getCode(), System.nanoTime() - startedNanos);
+        observer.onRequest(frame.getKindCase(), written.getStatus().getCode());
         write(written);
     }
 

@@ -10,7 +10,7 @@ public interface AgentObserver extends ConnectionObserver {
     AgentObserver NONE = new AgentObserver() {};
 
     /** A request was answered. */
-    default void onRequest(ClientFrame.KindCase kind, StatusCode code, long elapsedNanos) {}
+    default void onRequest(ClientFrame.KindCase kind, StatusCode code) {}
 
     /** News of a group went to an agent, or could not: its connection was gone. */
     default void onPush(boolean sent) {}

@@ -10,16 +10,12 @@ import java.util.Map;
 
 /** Metrics of the protocol of agents and tools: connections, requests and pushes. */
 public final class AgentMetrics extends ConnectionMetrics implements AgentObserver {
-    private final Map<ClientFrame.KindCase, RequestMetrics> kinds = new EnumMap<>(ClientFrame.KindCase.class);
+    private final Map<ClientFrame.KindCase, RequestResults> kinds = new EnumMap<>(ClientFrame.KindCase.class);
     private final Counter pushed;
     private final Counter notPushed;
 
     public AgentMetrics(Metrics metrics) {
-        super(
-                metrics,
-                "agent",
-                metrics.counter(
-                        "agent.reading.paused", "Times that backpressure paused reading from an agent's connection."));
+        super(metrics, "agent");
         for (ClientFrame.KindCase kind : ClientFrame.KindCase.values()) {
             kinds.put(kind, of(kind, metrics));
         }
@@ -27,20 +23,17 @@ public final class AgentMetrics extends ConnectionMetrics implements AgentObserv
         notPushed = pushes("failed", metrics);
     }
 
-    private static RequestMetrics of(ClientFrame.KindCase kind, Metrics metrics) {
+    private static RequestResults of(ClientFrame.KindCase kind, Metrics metrics) {
         String label = kind == ClientFrame.KindCase.KIND_NOT_SET
                 ? "unknown"
                 : kind.name().toLowerCase(Locale.ROOT);
-        return new RequestMetrics(
-                metrics.timer(
-                        "agent.request.duration", "Latency of requests from agents and tools, by kind.", "kind", label),
-                result -> metrics.counter(
-                        "agent.requests",
-                        "Requests from agents and tools, by kind and result.",
-                        "kind",
-                        label,
-                        "result",
-                        result));
+        return new RequestResults(result -> metrics.counter(
+                "agent.requests",
+                "Requests from agents and tools, by kind and result.",
+                "kind",
+                label,
+                "result",
+                result));
     }
 
     private static Counter pushes(String result, Metrics metrics) {
@@ -48,8 +41,8 @@ public final class AgentMetrics extends ConnectionMetrics implements AgentObserv
     }
 
     @Override
-    public void onRequest(ClientFrame.KindCase kind, StatusCode code, long elapsedNanos) {
-        kinds.get(kind).count(RequestMetrics.Result.of(code), elapsedNanos);
+    public void onRequest(ClientFrame.KindCase kind, StatusCode code) {
+        kinds.get(kind).count(RequestResults.Result.of(code));
     }
 
     @Override

@@ -8,18 +8,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Metrics of the connections of one protocol: how many are open, why they are closed, how often reading stops. */
+/** Metrics of the connections of one protocol: how many are open, and why they are closed. */
 abstract class ConnectionMetrics implements ConnectionObserver {
     private final Map<CloseReason, Counter> cuts = new EnumMap<>(CloseReason.class);
     private final AtomicInteger connections = new AtomicInteger();
-    private final Counter paused;
 
-    /**
-     * @param listener label of the number of open connections
-     * @param paused counts how often reading stopped
-     */
-    ConnectionMetrics(Metrics metrics, String listener, Counter paused) {
-        this.paused = paused;
+    /** @param listener label of the number of open connections */
+    ConnectionMetrics(Metrics metrics, String listener) {
         for (CloseReason reason : CloseReason.values()) {
             cuts.put(reason, metrics.rejected(reason.name().toLowerCase(Locale.ROOT)));
         }
@@ -46,10 +41,5 @@ abstract class ConnectionMetrics implements ConnectionObserver {
     @Override
     public final void onConnectionCut(CloseReason reason) {
         cuts.get(reason).increment();
-    }
-
-    @Override
-    public final void onReadingPaused() {
-        paused.increment();
     }
 }

@@ -41,10 +41,6 @@ public final class ControllerMetrics implements ControllerObserver {
     private final Counter heartbeats;
     private final Counter relayedHeartbeats;
     private final Counter mailboxFull;
-    private final Counter turns;
-    private final Counter events;
-    private final Counter batches;
-    private final Counter records;
     private final Counter tasksFailed;
     private final ApacheNames apache;
 
@@ -98,10 +94,6 @@ public final class ControllerMetrics implements ControllerObserver {
         relayedHeartbeats = heartbeats("controller");
         mailboxFull =
                 metrics.counter("loop.mailbox.full", "Events rejected because the controller loop's queue was full.");
-        turns = metrics.counter("loop.turns", "Iterations of the controller loop.");
-        events = metrics.counter("loop.events", "Events processed by the controller loop.");
-        batches = metrics.counter("decision.batches", "Batches of decisions proposed to the Raft log.");
-        records = metrics.counter("decision.records", "Decisions proposed to the Raft log.");
         tasksFailed = metrics.counter(
                 "tasks.failed", "Tasks skipped after an unexpected error. Each is logged as event=task_failed.");
     }
@@ -136,11 +128,6 @@ public final class ControllerMetrics implements ControllerObserver {
                 "Groups that have lost their master, or whose master is dead. Leader only.",
                 view,
                 v -> onlyLeading(v, v.groupsWithoutMaster() + v.groupsWithDeadMaster()));
-        gauge(
-                "groups.never.elected",
-                "Groups that are waiting for their first master.",
-                view,
-                ControllerView::groupsNeverElected);
         gauge(
                 "isr.size.min",
                 "Size of the smallest SyncStateSet among groups with a master, except groupsWithOneReplica; 0 if there is none.",
@@ -348,18 +335,6 @@ public final class ControllerMetrics implements ControllerObserver {
     @Override
     public void onRefused(String useCase, Refusal refusal) {
         refused.get(refusal).increment();
-    }
-
-    @Override
-    public void onTurn(int eventsOfTurn) {
-        turns.increment();
-        events.increment(eventsOfTurn);
-    }
-
-    @Override
-    public void onProposed(int recordsOfBatch, int answers) {
-        batches.increment();
-        records.increment(recordsOfBatch);
     }
 
     @Override

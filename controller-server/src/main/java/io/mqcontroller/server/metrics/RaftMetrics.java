@@ -28,15 +28,11 @@ public final class RaftMetrics implements RaftListener {
 
     private final Metrics metrics;
     private final Timer syncs;
-    private final Counter syncedEntries;
     private final Timer commits;
     private final Map<Rejection, Counter> refused = new EnumMap<>(Rejection.class);
     private final Counter unknown;
     private final Counter mailboxFull;
-    private final Counter turns;
-    private final Counter events;
     private final Counter leaderChanges;
-    private final Timer snapshotsTaken;
     private final Counter snapshotsInstalled;
     private final ApacheNames apache;
     /** Only the Raft thread reads and writes it. */
@@ -50,7 +46,6 @@ public final class RaftMetrics implements RaftListener {
         this.apache = apache;
         this.metrics = metrics;
         this.syncs = metrics.timer(FSYNC, "Latency of a write to the Raft log, including its fsync.");
-        this.syncedEntries = metrics.counter("synced.entries", "Raft log entries written to disk.");
         this.commits = metrics.timer(
                 "commit.duration", "Time from a proposal on this controller until it is committed and applied.");
         for (Rejection reason : Rejection.values()) {
@@ -59,10 +54,7 @@ public final class RaftMetrics implements RaftListener {
         this.unknown = failed("unknown_outcome");
         this.mailboxFull = metrics.counter(
                 "raft.mailbox.full", "Requests and messages rejected because a queue of the Raft thread was full.");
-        this.turns = metrics.counter("raft.turns", "Iterations of the Raft thread's loop.");
-        this.events = metrics.counter("raft.events", "Events processed by the Raft thread.");
         this.leaderChanges = metrics.counter("leader.changes", "Leader changes seen by this controller.");
-        this.snapshotsTaken = metrics.timer("snapshot.duration", "Time to take a snapshot and write it to disk.");
         this.snapshotsInstalled =
                 metrics.counter("snapshots.installed", "Snapshots received from a leader and installed.");
     }
@@ -119,12 +111,6 @@ public final class RaftMetrics implements RaftListener {
                 status,
                 s -> s.health().impaired() ? 1 : 0);
         metrics.gauge(
-                "uncommitted",
-                "bytes",
-                "Size of the Raft log entries that are not yet committed.",
-                status,
-                s -> s.get().uncommittedBytes());
-        metrics.gauge(
                 "cluster.voters",
                 "",
                 "Voting controllers in the membership that this controller knows.",
@@ -142,13 +128,10 @@ public final class RaftMetrics implements RaftListener {
                 "follower.lag",
                 "seconds",
                 "Time since this follower was last caught up; 0 if it still is. Leader only.");
-        MultiGauge inflight = metrics.multiGauge(
-                "follower.inflight", "", "Raft messages that this follower has not yet acknowledged. Leader only.");
         metrics.beforeEachPage(() -> {
             RaftStatus now = status.get();
             lag.register(ofEachFollower(now, f -> now.last().index() - f.matchIndex()), true);
             lagTime.register(ofEachFollower(now, follower -> follower.lagMs() / 1_000.0), true);
-            inflight.register(ofEachFollower(now, FollowerStatus::inflight), true);
         });
     }
 
@@ -183,9 +166,8 @@ public final class RaftMetrics implements RaftListener {
     }
 
     @Override
-    public void onSynced(long durationNanos, int entries) {
+    public void onSynced(long durationNanos) {
         syncs.record(durationNanos, TimeUnit.NANOSECONDS);
-        syncedEntries.increment(entries);
     }
 
     @Override
@@ -205,12 +187,6 @@ public final class RaftMetrics implements RaftListener {
     }
 
     @Override
-    public void onTurn(int eventsOfTurn) {
-        turns.increment();
-        events.increment(eventsOfTurn);
-    }
-
-    @Override
     public void onMailboxFull(String what) {
         mailboxFull.increment();
     }
@@ -222,11 +198,6 @@ public final class RaftMetrics implements RaftListener {
             leader = newLeader;
             leaderChanges.increment();
         }
-    }
-
-    @Override
-    public void onSnapshotTaken(SnapshotMetadata snapshot, long durationNanos) {
-        snapshotsTaken.record(durationNanos, TimeUnit.NANOSECONDS);
     }
 
     @Override

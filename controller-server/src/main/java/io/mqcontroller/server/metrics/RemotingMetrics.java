@@ -1,10 +1,12 @@
 package io.mqcontroller.server.metrics;
 
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Timer;
 import io.mqcontroller.server.remoting.RemotingObserver;
 import io.mqcontroller.server.remoting.RequestCode;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Metrics of RocketMQ's protocol, as brokers and {@code mqadmin} speak it. The label {@code code} is the request code. */
@@ -24,43 +26,40 @@ public final class RemotingMetrics extends ConnectionMetrics implements Remoting
             RequestCode.APPLY_BROKER_ID,
             RequestCode.UNKNOWN);
 
-    private final Map<Integer, RequestMetrics> codes;
+    private final Map<Integer, OfCode> codes;
     private final Counter notified;
     private final Counter notNotified;
     private final ApacheNames apache;
+
+    private record OfCode(Timer duration, RequestResults results) {}
 
     public RemotingMetrics(Metrics metrics) {
         this(metrics, ApacheNames.NONE);
     }
 
     public RemotingMetrics(Metrics metrics, ApacheNames apache) {
-        super(
-                metrics,
-                "remoting",
-                metrics.counter(
-                        "reading.paused",
-                        "Times that backpressure paused reading from a connection that uses RocketMQ's protocol."));
+        super(metrics, "remoting");
         this.apache = apache;
         codes = CODES.stream().collect(Collectors.toUnmodifiableMap(code -> code, code -> of(code, metrics)));
         notified = notifications("sent", metrics);
         notNotified = notifications("failed", metrics);
     }
 
-    private static RequestMetrics of(int code, Metrics metrics) {
+    private static OfCode of(int code, Metrics metrics) {
         String label = code == RequestCode.UNKNOWN ? "unknown" : Integer.toString(code);
-        return new RequestMetrics(
+        return new OfCode(
                 metrics.timer(
                         "request.duration",
                         "Latency of requests over RocketMQ's protocol, by request code.",
                         "code",
                         label),
-                result -> metrics.counter(
+                new RequestResults(result -> metrics.counter(
                         "requests",
                         "Requests over RocketMQ's protocol, by request code and result.",
                         "code",
                         label,
                         "result",
-                        result));
+                        result)));
     }
 
     private static Counter notifications(String result, Metrics metrics) {
@@ -73,8 +72,9 @@ public final class RemotingMetrics extends ConnectionMetrics implements Remoting
 
     @Override
     public void onRequest(int requestCode, int responseCode, long elapsedNanos) {
-        codes.getOrDefault(requestCode, codes.get(RequestCode.UNKNOWN))
-                .count(RequestMetrics.Result.of(responseCode), elapsedNanos);
+        OfCode code = codes.getOrDefault(requestCode, codes.get(RequestCode.UNKNOWN));
+        code.results().count(RequestResults.Result.of(responseCode));
+        code.duration().record(elapsedNanos, TimeUnit.NANOSECONDS);
         apache.onRequest(requestCode, responseCode, elapsedNanos);
     }
 

@@ -27,12 +27,9 @@ final class Backpressure {
         return obstacles == 0;
     }
 
-    /** @return true if this closed the gate */
-    boolean add(Obstacle obstacle) {
-        boolean wasOpen = isOpen();
+    void add(Obstacle obstacle) {
         obstacles |= 1 << obstacle.ordinal();
         channel.config().setAutoRead(false);
-        return wasOpen;
     }
 
     /** @return true if this opened the gate */

@@ -10,7 +10,4 @@ public interface ConnectionObserver {
 
     /** This side closed a connection. */
     default void onConnectionCut(CloseReason reason) {}
-
-    /** Reading stopped: answers are not taken, too many requests wait for theirs, or the controller is overloaded. */
-    default void onReadingPaused() {}
 }

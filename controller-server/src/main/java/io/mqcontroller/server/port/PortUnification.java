@@ -2,7 +2,6 @@ package io.mqcontroller.server.port;
 
 import static io.mqcontroller.shared.log.Quoted.quoted;
 
-import io.mqcontroller.server.port.RpcObserver.Protocol;
 import io.mqcontroller.server.port.RpcObserver.Turned;
 import io.mqcontroller.shared.log.LogLimiter;
 import io.netty.buffer.ByteBuf;
@@ -101,9 +100,9 @@ final class PortUnification extends ByteToMessageDecoder {
         }
         switch (kind) {
             case NOT_YET_KNOWN -> {}
-            case PEER -> handOver(ctx, Protocol.PEER, protocols.peers());
-            case REMOTING -> handOverUnlessFull(ctx, Protocol.REMOTING, protocols.remoting());
-            case AGENT -> handOverUnlessFull(ctx, Protocol.AGENT, protocols.agents());
+            case PEER -> handOver(ctx, protocols.peers());
+            case REMOTING -> handOverUnlessFull(ctx, protocols.remoting());
+            case AGENT -> handOverUnlessFull(ctx, protocols.agents());
             case PROXY -> readProxyHeader(ctx);
             case OTHER_PEER_VERSION ->
                 turnAway(
@@ -146,20 +145,19 @@ final class PortUnification extends ByteToMessageDecoder {
         return behind.proxyHeader() ? Turned.BAD_PROXY_HEADER : Turned.UNKNOWN_PROTOCOL;
     }
 
-    private void handOverUnlessFull(ChannelHandlerContext ctx, Protocol protocol, ProtocolInstaller to) {
+    private void handOverUnlessFull(ChannelHandlerContext ctx, ProtocolInstaller to) {
         if (onlyPeers) {
             turnAway(
                     ctx,
                     Turned.TOO_MANY_CONNECTIONS,
                     "the limit of " + settings.maxConnections() + " connections (maxConnections) is reached");
         } else {
-            handOver(ctx, protocol, to);
+            handOver(ctx, to);
         }
     }
 
-    private void handOver(ChannelHandlerContext ctx, Protocol protocol, ProtocolInstaller to) {
+    private void handOver(ChannelHandlerContext ctx, ProtocolInstaller to) {
         decided = true;
-        observer.onAccepted(protocol);
         to.accept(ctx.channel());
         ctx.pipeline().remove(this);
     }

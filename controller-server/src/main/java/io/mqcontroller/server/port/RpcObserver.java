@@ -1,16 +1,9 @@
 package io.mqcontroller.server.port;
 
-/** Counts new connections at the controller's port. Called on event loops: implementations return at once. */
+/** Counts rejected connections at the controller's port. Called on event loops: implementations return at once. */
 public interface RpcObserver {
     /** Counts nothing. */
     RpcObserver NONE = new RpcObserver() {};
-
-    /** The protocol that a connection speaks. */
-    enum Protocol {
-        PEER,
-        REMOTING,
-        AGENT
-    }
 
     /** Why a connection was not served. */
     enum Turned {
@@ -34,8 +27,6 @@ public interface RpcObserver {
         SILENT,
         TOO_MANY_CONNECTIONS
     }
-
-    default void onAccepted(Protocol protocol) {}
 
     default void onTurnedAway(Turned reason, String detail) {}
 }

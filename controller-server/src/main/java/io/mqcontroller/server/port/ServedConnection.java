@@ -90,7 +90,7 @@ public final class ServedConnection<F> extends ChannelInboundHandlerAdapter impl
     public void beginRequest(int weight) {
         inFlight += weight;
         if (inFlight >= settings.maxInFlight()) {
-            pause(Obstacle.TOO_MANY_IN_FLIGHT);
+            gate.add(Obstacle.TOO_MANY_IN_FLIGHT);
         }
     }
 
@@ -142,7 +142,7 @@ public final class ServedConnection<F> extends ChannelInboundHandlerAdapter impl
 
     private void pauseFor(Obstacle obstacle, long pauseMs) {
         if (!ended) {
-            pause(obstacle);
+            gate.add(obstacle);
             context.executor().schedule(() -> resume(obstacle), pauseMs, TimeUnit.MILLISECONDS);
         }
     }
@@ -201,7 +201,7 @@ public final class ServedConnection<F> extends ChannelInboundHandlerAdapter impl
         if (ctx.channel().isWritable()) {
             resume(Obstacle.NOT_WRITABLE);
         } else if (!ended) {
-            pause(Obstacle.NOT_WRITABLE);
+            gate.add(Obstacle.NOT_WRITABLE);
             if (settings.slowReaderTimeoutMs() > 0) {
                 slowReaderDeadline = cutLater(
                         settings.slowReaderTimeoutMs(),
@@ -286,12 +286,6 @@ public final class ServedConnection<F> extends ChannelInboundHandlerAdapter impl
             large.release();
         } else if (input != null && input.refCnt() == 1) {
             input.discardSomeReadBytes();
-        }
-    }
-
-    private void pause(Obstacle obstacle) {
-        if (gate.add(obstacle)) {
-            observer.onReadingPaused();
         }
     }
 

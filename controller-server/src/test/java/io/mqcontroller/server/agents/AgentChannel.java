@@ -51,7 +51,6 @@ final class AgentChannel {
     final EmbeddedChannel channel;
     final AgentConnections connections;
     int open;
-    int paused;
     private final ByteBuf received = Unpooled.buffer();
     private boolean prefaced;
 
@@ -105,12 +104,7 @@ final class AgentChannel {
         }
 
         @Override
-        public void onReadingPaused() {
-            paused++;
-        }
-
-        @Override
-        public void onRequest(ClientFrame.KindCase kind, StatusCode code, long elapsedNanos) {
+        public void onRequest(ClientFrame.KindCase kind, StatusCode code) {
             answered.add(code);
         }
 

@@ -521,7 +521,6 @@ class AgentConnectionTest {
         }
         agent.send(many);
         assertEquals(64, agent.service.calls.size());
-        assertEquals(1, agent.paused);
         assertFalse(agent.channel.config().isAutoRead());
         agent.service.next = null;
         later.complete(new Reply.Indeterminate<>("at last"));

@@ -105,14 +105,13 @@ class MetricsTest {
 
     @Test
     void durationsAreInSecondsWithFixedBuckets() {
-        raft.onSynced(3_000_000, 7);
+        raft.onSynced(3_000_000);
 
         String text = scrape();
         assertHas(text, "mqcontroller_fsync_duration_seconds_bucket{le=\"0.002\"} 0");
         assertHas(text, "mqcontroller_fsync_duration_seconds_bucket{le=\"0.005\"} 1");
         assertHas(text, "mqcontroller_fsync_duration_seconds_count 1");
         assertEquals(OptionalLong.of(5), metrics.p99Ms(RaftMetrics.FSYNC));
-        assertHas(text, "mqcontroller_synced_entries_total 7.0");
     }
 
     @Test
@@ -158,8 +157,8 @@ class MetricsTest {
         controller.onAgentHeartbeat(3);
         agents.onConnectionOpened();
         agents.onConnectionCut(CloseReason.SLOW_READER);
-        agents.onRequest(ClientFrame.KindCase.HEARTBEAT, StatusCode.OK, 1_000_000);
-        agents.onRequest(ClientFrame.KindCase.REGISTER, StatusCode.BROKER_ID_TAKEN, 1_000_000);
+        agents.onRequest(ClientFrame.KindCase.HEARTBEAT, StatusCode.OK);
+        agents.onRequest(ClientFrame.KindCase.REGISTER, StatusCode.BROKER_ID_TAKEN);
         agents.onPush(true);
         view = new ControllerView(
                 ClusterMetadata.EMPTY,

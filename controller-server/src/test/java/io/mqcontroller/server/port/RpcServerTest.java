@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.raft.transport.EventLoops;
-import io.mqcontroller.server.port.RpcObserver.Protocol;
 import io.mqcontroller.server.port.RpcObserver.Turned;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -36,15 +35,9 @@ class RpcServerTest {
     private static final byte[] REMOTING = {0, 0, 0, 9, 44};
 
     private final EventLoops loops = EventLoops.start("test", 2);
-    private final List<Protocol> accepted = new CopyOnWriteArrayList<>();
     private final List<Turned> turnedAway = new CopyOnWriteArrayList<>();
     private final List<Socket> sockets = new ArrayList<>();
     private final RpcObserver observer = new RpcObserver() {
-        @Override
-        public void onAccepted(Protocol protocol) {
-            accepted.add(protocol);
-        }
-
         @Override
         public void onTurnedAway(Turned reason, String detail) {
             turnedAway.add(reason);
@@ -69,7 +62,6 @@ class RpcServerTest {
         assertEcho('P', PEER, connect(PEER));
         assertEcho('R', REMOTING, connect(REMOTING));
         assertEcho('A', AGENT, connect(AGENT));
-        assertEquals(List.of(Protocol.PEER, Protocol.REMOTING, Protocol.AGENT), accepted);
     }
 
     @Test

@@ -23,7 +23,6 @@ class ServedConnectionTest {
 
     private final List<CloseReason> cuts = new ArrayList<>();
     private final List<Byte> served = new ArrayList<>();
-    private int paused;
     private int closed;
     private ServedConnection<Byte> connection;
     private EmbeddedChannel channel;
@@ -56,11 +55,6 @@ class ServedConnectionTest {
         @Override
         public void onConnectionCut(CloseReason reason) {
             cuts.add(reason);
-        }
-
-        @Override
-        public void onReadingPaused() {
-            paused++;
         }
     }
 
@@ -134,7 +128,7 @@ class ServedConnectionTest {
         open(SETTINGS);
         send(2, 3, 4, 5, 6, 7);
         assertEquals(List.of((byte) 2, (byte) 3, (byte) 4, (byte) 5), served);
-        assertEquals(1, paused);
+        assertFalse(channel.config().isAutoRead());
         answer(2);
         assertEquals(4, served.size());
         answer(3);

@@ -123,11 +123,7 @@ final class DiskWriter implements Runnable {
             store.write(batch);
             return null;
         });
-        int entries = 0;
-        for (Effect.Persist persist : batch) {
-            entries += persist.append().size();
-        }
-        listener.onSynced(System.nanoTime() - begin, entries);
+        listener.onSynced(System.nanoTime() - begin);
         report(new Event.Persisted(batch.get(batch.size() - 1).sequence()));
         batch.clear();
     }

@@ -127,7 +127,6 @@ final class RaftLoop implements Runnable {
         status = core.status();
         healthLog.onTurn(status, nowMs);
         settle(nowMs);
-        listener.onTurn(events.size());
     }
 
     private void takeIn(Input input, List<Event> events) {

@@ -98,7 +98,7 @@ public final class RaftNode implements AutoCloseable {
         String self = config.settings().self().value();
         DiskWriter disk = new DiskWriter(store, mailbox, fault, listener, reserve);
         SnapshotWorker snapshots =
-                new SnapshotWorker(store, mailbox, fault, listener, work -> thread("raft-snapshot-" + self, work));
+                new SnapshotWorker(store, mailbox, fault, work -> thread("raft-snapshot-" + self, work));
         Membership membership = new Membership(
                 config.settings().self(), 2 * config.settings().electionTimeoutMs(), transport, listener);
         RaftLoop loop = new RaftLoop(

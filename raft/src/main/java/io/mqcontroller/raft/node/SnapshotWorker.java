@@ -33,14 +33,12 @@ final class SnapshotWorker {
     private final LogStore store;
     private final Mailbox mailbox;
     private final Fault fault;
-    private final RaftListener listener;
     private final ExecutorService thread;
 
-    SnapshotWorker(LogStore store, Mailbox mailbox, Fault fault, RaftListener listener, ThreadFactory threads) {
+    SnapshotWorker(LogStore store, Mailbox mailbox, Fault fault, ThreadFactory threads) {
         this.store = store;
         this.mailbox = mailbox;
         this.fault = fault;
-        this.listener = listener;
         this.thread = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING), threads);
     }
 
@@ -73,7 +71,6 @@ final class SnapshotWorker {
                 .addKeyValue("bytes", inForce.sizeBytes())
                 .addKeyValue("duration_ms", TimeUnit.NANOSECONDS.toMillis(nanos))
                 .log("event=snapshot_taken");
-        listener.onSnapshotTaken(inForce, nanos);
         report(new Event.SnapshotTaken(inForce));
     }
 

@@ -48,8 +48,8 @@ class SnapshotWorkerTest {
 
     @Test
     void whatFindsNoPlaceIsReportedAsNotDoneAndTheRestIsDone() throws Exception {
-        SnapshotWorker worker = new SnapshotWorker(
-                new StuckStore(), mailbox, new Fault(mailbox, (what, cause) -> {}), RaftListener.NONE, Thread::new);
+        SnapshotWorker worker =
+                new SnapshotWorker(new StuckStore(), mailbox, new Fault(mailbox, (what, cause) -> {}), Thread::new);
         try {
             worker.readChunk(piece());
             assertTrue(reading.await(30, TimeUnit.SECONDS));

@@ -1,16 +1,14 @@
 package io.mqcontroller.server.metrics;
 
 import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.Timer;
 import io.mqcontroller.proto.controller.StatusCode;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Metrics of one kind of request: how long it takes, and how often it ended with which result. */
-final class RequestMetrics {
+/** Counts the requests of one kind by their results. */
+final class RequestResults {
     /** Results of requests, whatever protocol they came by. Few, so that the series stay few. */
     enum Result {
         OK,
@@ -41,19 +39,16 @@ final class RequestMetrics {
         }
     }
 
-    private final Timer duration;
     private final Map<Result, Counter> results = new EnumMap<>(Result.class);
 
     /** @param counter makes the counter of a result, from its label */
-    RequestMetrics(Timer duration, Function<String, Counter> counter) {
-        this.duration = duration;
+    RequestResults(Function<String, Counter> counter) {
         for (Result result : Result.values()) {
             results.put(result, counter.apply(result.name().toLowerCase(Locale.ROOT)));
         }
     }
 
-    void count(Result result, long elapsedNanos) {
+    void count(Result result) {
         results.get(result).increment();
-        duration.record(elapsedNanos, TimeUnit.NANOSECONDS);
     }
 }

@@ -48,7 +48,7 @@ public record Fixture(Map<String, String> sections) {
         return merge(find(name, List.of()).orElseThrow(), builder);
     }
 
-    static <B extends Message.Builder> B merge(String text, B builder) {
+    public static <B extends Message.Builder> B merge(String text, B builder) {
         try {
             TextFormat.merge(text, builder);
             return builder;

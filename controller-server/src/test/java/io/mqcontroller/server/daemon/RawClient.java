@@ -16,19 +16,24 @@ import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /** A blocking connection to a controller that sends whatever it is given. */
-final class RawClient implements AutoCloseable {
+public final class RawClient implements AutoCloseable {
     private final Socket socket;
     private final DataInputStream in;
     private ServerFrame hello;
     private long requests;
 
     RawClient(int port) throws IOException {
-        socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        this(new Socket(InetAddress.getLoopbackAddress(), port));
+    }
+
+    private RawClient(Socket socket) throws IOException {
+        this.socket = socket;
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(20_000);
         in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
@@ -36,7 +41,18 @@ final class RawClient implements AutoCloseable {
 
     /** A connection of an agent or a tool, after its hello. */
     static RawClient greet(int port, NodeKind kind) throws IOException {
-        RawClient client = new RawClient(port);
+        return greet(new RawClient(port), kind);
+    }
+
+    /** The same from a chosen local address. */
+    public static RawClient greet(InetSocketAddress controller, String from, NodeKind kind) throws IOException {
+        return greet(
+                new RawClient(
+                        new Socket(controller.getAddress(), controller.getPort(), InetAddress.getByName(from), 0)),
+                kind);
+    }
+
+    private static RawClient greet(RawClient client, NodeKind kind) throws IOException {
         client.writeInt(FrameFormat.CLIENT_PREFACE);
         client.send(ClientFrame.newBuilder()
                 .setHello(ClientHello.newBuilder().setProtocolVersion(1).setKind(kind)));
@@ -71,7 +87,7 @@ final class RawClient implements AutoCloseable {
         return call(request).getStatus().getCode();
     }
 
-    ServerFrame call(ClientFrame.Builder request) throws IOException {
+    public ServerFrame call(ClientFrame.Builder request) throws IOException {
         send(request);
         ServerFrame answer = ServerFrame.parseFrom(readFrame());
         while (answer.getRequestId() != requests) {

@@ -3,6 +3,7 @@ package io.mqcontroller.server.daemon;
 import io.mqcontroller.controller.config.ConfigLoader;
 import io.mqcontroller.controller.config.ConfigLoader.Loaded;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -11,6 +12,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,17 +20,25 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Runs the controllers of one cluster in this JVM, with real sockets and disks. */
-final class TestDaemons implements AutoCloseable {
+public final class TestDaemons implements AutoCloseable {
     final List<String> faults = new CopyOnWriteArrayList<>();
     final List<Integer> ports;
     final List<Integer> httpPorts;
     private final HttpClient client = HttpClient.newHttpClient();
     private final Map<Integer, ControllerDaemon> running = new TreeMap<>();
     private final Path folder;
+    private final List<String> hosts;
     private final List<String> more;
 
     /** @param more lines of each configuration */
     TestDaemons(Path folder, int count, String... more) throws Exception {
+        this(folder, Collections.nCopies(count, "127.0.0.1"), more);
+    }
+
+    /** Starts one controller at each of these loopback addresses. */
+    public TestDaemons(Path folder, List<String> hosts, String... more) throws Exception {
+        int count = hosts.size();
+        this.hosts = hosts;
         this.folder = folder;
         this.more = List.of(more);
         List<ServerSocket> sockets = new ArrayList<>();
@@ -49,7 +59,7 @@ final class TestDaemons implements AutoCloseable {
     void start(int i) throws Exception {
         List<String> peers = new ArrayList<>();
         for (int n = 0; n < ports.size(); n++) {
-            peers.add("n" + n + "-127.0.0.1:" + ports.get(n));
+            peers.add("n" + n + "-" + hosts.get(n) + ":" + ports.get(n));
         }
         List<String> lines = new ArrayList<>(List.of(
                 "controllerDLegerGroup=test",
@@ -57,7 +67,7 @@ final class TestDaemons implements AutoCloseable {
                 "controllerDLegerSelfId=n" + i,
                 "controllerStorePath=" + folder.resolve("store-" + i),
                 "diskReserveMegabytes=1",
-                "bindAddress=127.0.0.1",
+                "bindAddress=" + hosts.get(i),
                 "httpListenPort=" + httpPorts.get(i)));
         lines.addAll(more);
         Path file = Files.writeString(folder.resolve("n" + i + ".conf"), String.join("\n", lines));
@@ -65,16 +75,20 @@ final class TestDaemons implements AutoCloseable {
         running.put(i, ControllerDaemon.start(loaded, "test", (what, cause) -> faults.add(what + ": " + cause)));
     }
 
-    void stop(int i) {
+    public InetSocketAddress address(int i) {
+        return new InetSocketAddress(hosts.get(i), ports.get(i));
+    }
+
+    public void stop(int i) {
         running.remove(i).close();
     }
 
-    List<Integer> running() {
+    public List<Integer> running() {
         return List.copyOf(running.keySet());
     }
 
     /** The value of a series of one controller, named as on the page. */
-    double metric(int i, String series) throws IOException, InterruptedException {
+    public double metric(int i, String series) throws IOException, InterruptedException {
         return page(i, "/metrics")
                 .lines()
                 .filter(line -> line.startsWith(series + " "))
@@ -89,8 +103,8 @@ final class TestDaemons implements AutoCloseable {
     }
 
     /** What a controller answers at a path of its HTTP port. */
-    String page(int i, String path) throws IOException, InterruptedException {
-        URI uri = URI.create("http://127.0.0.1:" + httpPorts.get(i) + path);
+    public String page(int i, String path) throws IOException, InterruptedException {
+        URI uri = URI.create("http://" + hosts.get(i) + ":" + httpPorts.get(i) + path);
         return client.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())
                 .body();
     }

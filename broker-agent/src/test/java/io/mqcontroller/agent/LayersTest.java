@@ -72,6 +72,7 @@ class LayersTest {
             ".*\\.(scheduleWithFixedDelay|scheduleAtFixedRate|delayedExecutor)\\(.*",
             "java\\.util\\.concurrent\\.Completa\\w+\\.\\w+Async\\((?!.*Executor).*"));
 
+    /** A protobuf message is an immutable value. A measurement is built as one, so that no second type must mirror it. */
     @Test
     void thePurePackagesImportOnlyJavaEachOtherAndTheParsersOfKeys() {
         classes()
@@ -79,11 +80,11 @@ class LayersTest {
                 .resideInAnyPackage(PURE)
                 .should()
                 .onlyDependOnClassesThat(
-                        resideInAnyPackage("java..", "org.jspecify..")
+                        resideInAnyPackage("java..", "org.jspecify..", "io.mqcontroller.proto.controller")
                                 .or(resideInAnyPackage(PURE))
                                 .or(
                                         nameMatching(
-                                                "io\\.mqcontroller\\.shared\\.\\w+\\.(Setting.*|ValueType|ReplicationTlsMode|PeerProfile|Addresses|PortState|ConfigFile)|\\[L.*Setting.*")))
+                                                "io\\.mqcontroller\\.shared\\.\\w+\\.(Setting.*|ValueType|ReplicationTlsMode|PeerProfile|Addresses|PortState|ConfigFile|Measurements)|\\[L.*Setting.*")))
                 .check(CLASSES);
     }
 
@@ -249,12 +250,11 @@ class LayersTest {
                 .check(CLASSES);
     }
 
-    /** RocketMQ has a protobuf of its own, and the agent's lies under another name in its jar. */
+    /** RocketMQ has a protobuf of its own, and the agent's lies under another name in its jar. The generated messages name only the agent's. */
     @Test
     void noClassSeesBothRocketMqAndProtobuf() {
         List<String> found = CLASSES.stream()
-                .filter(type -> uses(type, "org.apache.rocketmq.")
-                        && (uses(type, "com.google.") || uses(type, "io.mqcontroller.proto.controller.")))
+                .filter(type -> uses(type, "org.apache.rocketmq.") && uses(type, "com.google."))
                 .map(JavaClass::getName)
                 .toList();
         assertEquals(List.of(), found);

@@ -9,7 +9,6 @@ import io.mqcontroller.agent.config.BrokerSettings;
 import io.mqcontroller.agent.config.CertificateRenewal;
 import io.mqcontroller.agent.config.EffectiveSettings;
 import io.mqcontroller.agent.core.AgentKeys;
-import io.mqcontroller.agent.core.replica.Durability;
 import io.mqcontroller.agent.health.HealthMonitor;
 import io.mqcontroller.agent.health.probes.BrokerCondition;
 import io.mqcontroller.agent.jobs.Job;
@@ -27,6 +26,7 @@ import io.mqcontroller.agent.runtime.WritePermit;
 import io.mqcontroller.agent.store.SyncedCopies;
 import io.mqcontroller.agent.truncated.RebuildRequests;
 import io.mqcontroller.agent.truncated.resend.LossTracking;
+import io.mqcontroller.proto.controller.DurabilitySettings;
 import io.mqcontroller.shared.broker.BrokerStoreLock;
 import io.mqcontroller.shared.broker.StoreFiles;
 import io.mqcontroller.shared.broker.StoreSetAside;
@@ -96,7 +96,7 @@ final class AgentAssembly {
                 store::isMaster,
                 JobKind.EXIT_FOR_REBUILD.after(1_000),
                 BrokerLauncher::exitForRebuild);
-        Supplier<Durability> durability = () -> settings.durability(config);
+        Supplier<DurabilitySettings> durability = () -> settings.durability(config);
         losses = new LossTracking(
                 broker, peers, ownAddress, store.replication(), store.roles(), fencing.writes(), durability, rebuilds);
         replica = new RocketMqBrokerReplica(
@@ -109,7 +109,8 @@ final class AgentAssembly {
                 monitor,
                 durability,
                 new EffectiveSettings(settings),
-                certificates);
+                certificates,
+                addresses::companionState);
         agent = new BrokerAgent(
                 config, replica, permit, broker.getBrokerConfig()::getControllerAddr, launch.login(), new BrokerLog());
         agent.serveTruncations(losses.truncations());

@@ -5,6 +5,7 @@ import io.mqcontroller.agent.clients.forwarding.GroupMembers;
 import io.mqcontroller.agent.clients.forwarding.RouteHandover;
 import io.mqcontroller.agent.companion.BrokerCompanion;
 import io.mqcontroller.agent.companion.OpenCalls;
+import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.replica.SlaveRole;
 import io.mqcontroller.agent.jobs.logging.BrokerLog;
 import io.mqcontroller.agent.role.StoreRoleSwitch;
@@ -12,6 +13,7 @@ import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.ControllerAccess;
 import io.mqcontroller.agent.runtime.WritePermit;
+import io.mqcontroller.proto.controller.CompanionState;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +31,7 @@ final class BrokerAddresses {
     private final VirtualIp virtualIp;
     private final GroupMembers members;
     private final RouteHandover routes;
+    private final CompanionState withoutCompanion;
     private boolean released;
 
     /** Empty until the broker runs, and if none is wanted. */
@@ -44,6 +47,8 @@ final class BrokerAddresses {
         this.broker = broker;
         this.own = own;
         this.closeProbes = closeProbes;
+        withoutCompanion =
+                config.get(AgentKeys.COMPANION) ? CompanionState.COMPANION_STARTING : CompanionState.COMPANION_OFF;
         ports = new PortHandover(broker, this::release);
         virtualIp = new VirtualIp(broker, own, config, permit);
         members = new GroupMembers(broker, own);
@@ -97,6 +102,10 @@ final class BrokerAddresses {
 
     void startCompanion(BrokerAgent agent, ControllerAccess login, AgentConfig config) {
         companion = Optional.of(new BrokerCompanion(broker, own, virtualIp, agent, login, config));
+    }
+
+    CompanionState companionState() {
+        return companion.map(BrokerCompanion::state).orElse(withoutCompanion);
     }
 
     /** Up to which masterEpoch the companion has revoked this broker's permits. Each write asks, so this allocates nothing. */

@@ -8,7 +8,6 @@ import io.mqcontroller.agent.compat.RocketMqRelease;
 import io.mqcontroller.agent.config.AgentStoreConfig;
 import io.mqcontroller.agent.config.CertificateRenewal;
 import io.mqcontroller.agent.core.AckRule;
-import io.mqcontroller.agent.core.BrokerRelease;
 import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.EpochHistory;
 import io.mqcontroller.agent.core.LostCall;
@@ -16,13 +15,11 @@ import io.mqcontroller.agent.core.SlaveProgress;
 import io.mqcontroller.agent.core.Unfitness;
 import io.mqcontroller.agent.core.Unfitness.Code;
 import io.mqcontroller.agent.core.ledger.Standing;
-import io.mqcontroller.agent.core.replica.Durability;
 import io.mqcontroller.agent.core.replica.LastWriter;
 import io.mqcontroller.agent.core.replica.LogPosition;
 import io.mqcontroller.agent.core.replica.MasterRole;
 import io.mqcontroller.agent.core.replica.SlaveRole;
 import io.mqcontroller.agent.core.replica.StoreCondition;
-import io.mqcontroller.agent.core.reports.ComparisonOrder;
 import io.mqcontroller.agent.health.HealthMonitor;
 import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.jobs.logging.UnfitNotice;
@@ -44,6 +41,10 @@ import io.mqcontroller.agent.role.StoreRoleSwitch;
 import io.mqcontroller.agent.runtime.BrokerReplica;
 import io.mqcontroller.agent.runtime.ReplicaDescription;
 import io.mqcontroller.agent.runtime.WorkMonitor;
+import io.mqcontroller.proto.controller.AgentStatus;
+import io.mqcontroller.proto.controller.CompanionState;
+import io.mqcontroller.proto.controller.DurabilitySettings;
+import io.mqcontroller.proto.controller.LogOrder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,13 +84,16 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     private final LongConsumer routeDelay;
     private final Peers peers;
     private final HealthMonitor monitor;
-    private final Supplier<Durability> durability;
+    private final Supplier<DurabilitySettings> durability;
     private final Supplier<Map<String, String>> clientSettings;
     private final CertificateRenewal certificates;
     private final UnfitNotice unfitNotice = new UnfitNotice(System.out::println);
-    private final BrokerRelease release = new BrokerRelease(
-            RocketMqRelease.running().toString(),
-            RocketMqRelease.running().warning().orElse(""));
+    private final Supplier<CompanionState> companion;
+    private final AgentStatus constants = AgentStatus.newBuilder()
+            .setBrokerVersion(RocketMqRelease.running().toString())
+            .setBrokerVersionWarning(RocketMqRelease.running().warning().orElse(""))
+            .setPeerTokenDigest(PeerToken.OWN_DIGEST)
+            .build();
 
     private volatile Optional<LastWriter> lastWriter = Optional.empty();
 
@@ -107,9 +111,10 @@ final class RocketMqBrokerReplica implements BrokerReplica {
             LongConsumer routeDelay,
             Peers peers,
             HealthMonitor monitor,
-            Supplier<Durability> durability,
+            Supplier<DurabilitySettings> durability,
             Supplier<Map<String, String>> clientSettings,
-            CertificateRenewal certificates) {
+            CertificateRenewal certificates,
+            Supplier<CompanionState> companion) {
         store = parts.messages();
         storeConfig = (AgentStoreConfig) store.getMessageStoreConfig();
         replication = parts.replication();
@@ -130,6 +135,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         this.durability = durability;
         this.clientSettings = clientSettings;
         this.certificates = certificates;
+        this.companion = companion;
     }
 
     @Override
@@ -366,27 +372,29 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     }
 
     @Override
-    public Durability durability() {
-        return durability.get();
+    public int minInSyncReplicas() {
+        return storeConfig.getMinInSyncReplicas();
     }
 
     @Override
     public ReplicaDescription describe() {
+        StoreCondition condition = storeCondition();
+        AgentStatus.Builder status = constants.toBuilder()
+                .setDurability(durability.get().toBuilder().putAllClientSettings(clientSettings.get()))
+                .setStoreRejection(condition.rejection().orElse(""))
+                .setDiskNearlyFull(condition.diskNearlyFull())
+                .setCutOff(replication.cutOff().orElse(""))
+                .setCompanion(companion.get())
+                .addAllWork(work.progress())
+                .addAllConnectedSlaves(connectedSlaves());
+        certificates.expiry().ifPresent(end -> status.setCertificateExpiryMs(end.toEpochMilli()));
+        comparer.map(LogComparer::report).ifPresent(status::setLogComparison);
+        monitor.report().ifPresent(status::setHealth);
         return new ReplicaDescription(
-                release,
-                durability(),
-                clientSettings.get(),
-                PeerToken.OWN_DIGEST,
-                certificates.expiry(),
-                storeCondition(),
+                status.build(),
                 extent.extent(),
                 store.isSyncDiskFlush() && comparer.flatMap(LogComparer::damage).isEmpty(),
-                lastWriter,
-                comparer.map(LogComparer::report),
-                replication.cutOff(),
-                monitor.report(),
-                work.progress(),
-                connectedSlaves());
+                lastWriter);
     }
 
     private List<Long> connectedSlaves() {
@@ -396,7 +404,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     }
 
     @Override
-    public void compareLog(ComparisonOrder order) {
+    public void compareLog(LogOrder order) {
         comparer.ifPresent(one -> one.order(order));
     }
 }

@@ -10,6 +10,7 @@ import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.runtime.ControllerAccess;
+import io.mqcontroller.proto.controller.CompanionState;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URISyntaxException;
@@ -105,6 +106,10 @@ public final class BrokerCompanion implements AutoCloseable {
     /** Up to which masterEpoch the broker's write permits were ended because it stood still. */
     public long revokedEpoch() {
         return companion.revokedEpoch();
+    }
+
+    public CompanionState state() {
+        return companion.state();
     }
 
     public Optional<OpenCalls> calls() {

@@ -5,6 +5,7 @@ import io.mqcontroller.agent.jobs.Job;
 import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.runtime.Clock;
+import io.mqcontroller.proto.controller.CompanionState;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -46,13 +48,14 @@ public final class Companion implements AutoCloseable {
     /** How often a companion that has not opened all its tunnels is checked. */
     private static final long TUNNELS_CHECK_MS = 50;
 
-    /** Where one can't run, the next one most likely can't either. */
+    /** The least time between two starts. Where one can't run, the next one most likely can't either. */
     private static final long START_AGAIN_MS = 60_000;
 
     private static final long END_WITHIN_MS = 2_000;
     private static final Pattern PID = Pattern.compile("\\d{1,9}");
 
     private enum Phase {
+        NEW,
         ABSENT,
         RUNNING,
         JUST_ENDED
@@ -69,11 +72,12 @@ public final class Companion implements AutoCloseable {
     private final Job job = new Job(JobKind.WATCH_COMPANION);
     private final Heart heart;
     private volatile Map<String, String> tunnels = Map.of();
-    private Phase phase = Phase.ABSENT;
+    private volatile Phase phase = Phase.NEW;
     private LastWill told;
+    private long startedNanos;
     private long revisedNanos;
     private long pausedUntilMs = Long.MIN_VALUE;
-    private Process process;
+    private volatile Process process;
     private DataOutputStream pipe;
     /** Of the pulse. The process deletes it, unless it ends before. */
     private Path memory;
@@ -122,6 +126,23 @@ public final class Companion implements AutoCloseable {
         return heart.revokedEpoch();
     }
 
+    /** Only reads memory, so that each heartbeat can ask. Any thread. */
+    public CompanionState state() {
+        Phase now = phase;
+        if (now == Phase.NEW) {
+            return CompanionState.COMPANION_STARTING;
+        } else if (now != Phase.RUNNING || !process.isAlive()) {
+            return CompanionState.COMPANION_DOWN;
+        }
+        OptionalLong readyAtMs = heart.pulse().readyAtMs();
+        if (readyAtMs.isEmpty()) {
+            return CompanionState.COMPANION_STARTING;
+        }
+        return Clock.monotonicMs() - readyAtMs.getAsLong() <= ControllerKeepAlive.READY_MS
+                ? CompanionState.COMPANION_READY
+                : CompanionState.COMPANION_SILENT;
+    }
+
     /** Empty before the first companion has been started. */
     public Optional<OpenCalls> calls() {
         return Optional.ofNullable(heart.pulse()).map(Pulse::calls);
@@ -148,10 +169,11 @@ public final class Companion implements AutoCloseable {
             // A name server drops a broker in the background, which can undo the first registration.
             whenTunnelsChange.run();
             phase = Phase.ABSENT;
-            return pause(START_AGAIN_MS);
+            return pause(Math.max(0, START_AGAIN_MS - Clock.msSince(startedNanos)));
         }
         try {
-            if (phase == Phase.ABSENT) {
+            if (phase != Phase.RUNNING) {
+                startedNanos = System.nanoTime();
                 told = null;
                 begin();
                 phase = Phase.RUNNING;

@@ -2,10 +2,12 @@ package io.mqcontroller.agent.companion;
 
 import io.mqcontroller.agent.config.BrokerLogin;
 import io.mqcontroller.agent.core.AddressPlacement;
+import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.runtime.ControllerAccess;
 import io.mqcontroller.agent.runtime.OutsideCommand;
 import io.mqcontroller.agent.runtime.RoleChangeCommand;
 import io.mqcontroller.agent.runtime.RoleChangeCommand.Change;
+import io.mqcontroller.proto.controller.BrokerEnd;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -24,10 +26,15 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * The main class of the process beside a broker. Waits for the broker's end; if that one was master, it tells the controllers, and
- * passes clients on to the next master.
+ * The main class of the process beside a broker. Waits for the broker's exit, and reports it to the controllers. If the broker
+ * was master, it forwards clients to the next master.
  */
 public final class CompanionMain {
+    /** The exit of a broker that was not master only explains an event, so its report does not outwait an election of the leader. */
+    private static final long SLAVE_REPORT_MS = 2_000;
+
+    private static final long REPORT_AGAIN_MS = 250;
+
     private CompanionMain() {}
 
     /** @param args the file that is there for as long as nobody else wants the port, and that of the broker's pulse */
@@ -48,26 +55,46 @@ public final class CompanionMain {
         StandstillWatch hangs =
                 new StandstillWatch(pulse, broker, newest::get, controllers, CompanionMain::tellRoleIsOver, log);
         Thread watch = start("standstill-watch", hangs);
-        Thread keepAlive = start("keep-alive", new ControllerKeepAlive(newest::get, controllers, log));
+        Runnable confirmReady = () -> {
+            if (watch.isAlive()) {
+                pulse.confirmReady(Clock.monotonicMs());
+            }
+        };
+        Thread keepAlive = start("keep-alive", new ControllerKeepAlive(newest::get, controllers, confirmReady, log));
         NameServerTunnels tunnels = new NameServerTunnels(pulse, log);
         Optional<LastWill> will = LastWill.awaitLast(new DataInputStream(new BufferedInputStream(System.in)), each -> {
             tunnels.update(each.nameServers());
             access.computeIfAbsent(each.login(), login -> accessBy(each));
             newest.set(each);
         });
-        if (will.isEmpty() || will.get().masterEpoch() == 0) {
+        if (will.isEmpty() || will.get().brokerId() == 0) {
+            return;
+        } else if (will.get().masterEpoch() == 0) {
+            reportSlaveExit(will.get(), controllers);
             return;
         }
+        BrokerEnd observed =
+                hangs.successorAtKill().isPresent() ? BrokerEnd.BROKER_HUNG_AND_KILLED : BrokerEnd.BROKER_EXITED;
         LastWill.Port port = will.get().port();
         try (ClientPorts ports = new ClientPorts(new InetSocketAddress(port.host(), port.number()));
                 EndReport report = new EndReport(will.get(), controllers)) {
-            Succession succession = new Succession(will.get(), report, ports, brokerIsBack, log);
+            Succession succession = new Succession(will.get(), observed, report, ports, brokerIsBack, log);
             succession.begin();
             watch.interrupt();
             keepAlive.interrupt();
             tellRoleIsOver(will.get());
             succession.forward(pulse.calls(), hangs.successorAtKill());
         }
+    }
+
+    private static void reportSlaveExit(LastWill will, ControllerLinks controllers) throws InterruptedException {
+        long exitNanos = System.nanoTime();
+        try (EndReport report = new EndReport(will, controllers)) {
+            do {
+                report.send(BrokerEnd.BROKER_EXITED, Clock.msSince(exitNanos));
+            } while (!report.awaitResponse(REPORT_AGAIN_MS) && Clock.msSince(exitNanos) < SLAVE_REPORT_MS);
+        }
+        say("broker " + will.brokerId() + " of " + will.brokerName() + " has exited; it was not master");
     }
 
     static Thread start(String name, Runnable work) {

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.companion;
 import io.mqcontroller.agent.core.LostCall;
 import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.runtime.LostCallCodec;
+import io.mqcontroller.proto.controller.BrokerEnd;
 import io.mqcontroller.proto.controller.BrokerEndedRequest;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.GroupName;
@@ -27,7 +28,7 @@ public final class EndReport implements AutoCloseable {
     private GroupView newest = GroupView.getDefaultInstance();
     private boolean assessed;
     private boolean dispensable;
-    private boolean reported;
+    private BrokerEnd reported = BrokerEnd.BROKER_END_UNSPECIFIED;
     private long downSinceMs;
     private int repeats;
     private boolean changed;
@@ -52,9 +53,9 @@ public final class EndReport implements AutoCloseable {
      *
      * @param downMs how long ago the broker exited or began to hang
      */
-    public void send(long downMs) {
+    public void send(BrokerEnd observed, long downMs) {
         synchronized (this) {
-            reported = true;
+            reported = observed;
             downSinceMs = Clock.monotonicMs() - downMs;
         }
         send(ClientFrame.newBuilder()
@@ -62,6 +63,7 @@ public final class EndReport implements AutoCloseable {
                         .setGroup(group)
                         .setBrokerId(will.brokerId())
                         .setMasterEpoch(will.masterEpoch())
+                        .setObserved(observed)
                         .setDownMs(downMs)));
     }
 
@@ -94,6 +96,15 @@ public final class EndReport implements AutoCloseable {
             wait(leftMs);
         }
         changed = false;
+    }
+
+    /** Returns whether a leader has responded within the timeout, also about a group that has never had a master. */
+    synchronized boolean awaitResponse(long timeoutMs) throws InterruptedException {
+        long beganNanos = System.nanoTime();
+        for (long leftMs = timeoutMs; !assessed && leftMs > 0; leftMs = timeoutMs - Clock.msSince(beganNanos)) {
+            wait(leftMs);
+        }
+        return assessed;
     }
 
     public synchronized boolean isAnswered() {
@@ -135,29 +146,33 @@ public final class EndReport implements AutoCloseable {
     void onResponse(GroupReply reply) {
         take(reply);
         if (takeRepeat()) {
-            send(downMs());
+            send(reported(), downMs());
         }
     }
 
     private synchronized boolean takeRepeat() {
-        return reported && successor().isEmpty() && repeats++ < IMMEDIATE_REPEATS;
+        return reported != BrokerEnd.BROKER_END_UNSPECIFIED && successor().isEmpty() && repeats++ < IMMEDIATE_REPEATS;
     }
 
     private synchronized void take(GroupReply reply) {
         if (reply.getGroup().getMasterEpoch() > newest.getMasterEpoch()) {
             changed = true;
-            notifyAll();
         }
         if (reply.getGroup().getMasterEpoch() >= newest.getMasterEpoch()) {
             newest = reply.getGroup();
             assessed = true;
             dispensable = reply.getRedundancy().getDispensableList().contains(will.brokerId());
         }
+        notifyAll();
     }
 
     @Override
     public void close() {
         controllers.unregister(requestId);
+    }
+
+    private synchronized BrokerEnd reported() {
+        return reported;
     }
 
     private synchronized long downMs() {

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 /**
  * What is to be done when the broker has ended. Broker and companion are of one version, so its form may change with each.
  *
- * @param masterEpoch under which the broker is master; 0: it is not, and nothing is to be done
+ * @param masterEpoch under which the broker is master; 0: it is not, and its exit is only reported
  * @param controllers host:port of each
  * @param login how to connect to them
  * @param nameServers host:port of each

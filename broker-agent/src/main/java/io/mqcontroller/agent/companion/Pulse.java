@@ -10,10 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 
 /**
  * Memory that a broker shares with its companion. There the companion sees that the broker runs, and ends its write permit while it
- * stands still: a process that stands still can't be told anything, but it finds this when it goes on.
+ * stands still: a process that stands still can't be told anything, but it finds this when it goes on. The broker sees there
+ * whether the companion is ready.
  */
 public final class Pulse {
     /** How often a master shows that it runs. */
@@ -31,7 +33,8 @@ public final class Pulse {
     private static final int BEAT_AT = 0;
     private static final int REVOKED_AT = Long.BYTES;
     private static final int BROKER_AT = 2 * Long.BYTES;
-    private static final int TUNNELS_AT = 3 * Long.BYTES;
+    private static final int READY_AT = 3 * Long.BYTES;
+    private static final int TUNNELS_AT = 4 * Long.BYTES;
     private static final int CALLS_AT = TUNNELS_AT + TUNNELS * Long.BYTES;
     private static final int SIZE = CALLS_AT + OpenCalls.BYTES;
 
@@ -87,6 +90,17 @@ public final class Pulse {
 
     long revokedEpoch() {
         return (long) NUMBERS.getVolatile(memory, REVOKED_AT);
+    }
+
+    /** The companion is ready at this time, which is on the clock of {@link #beat}. */
+    void confirmReady(long nowMs) {
+        NUMBERS.setVolatile(memory, READY_AT, nowMs);
+    }
+
+    /** Empty before the first confirmation. */
+    OptionalLong readyAtMs() {
+        long atMs = (long) NUMBERS.getVolatile(memory, READY_AT);
+        return atMs == 0 ? OptionalLong.empty() : OptionalLong.of(atMs);
     }
 
     /** The hash tells the broker whether the slot still belongs to an earlier list of name servers. Port 0 frees the slot. */

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.companion;
 import io.mqcontroller.agent.companion.KillDecision.Verdict;
 import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.Clock;
+import io.mqcontroller.proto.controller.BrokerEnd;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -125,10 +126,10 @@ public final class StandstillWatch implements Runnable {
 
     private void report(LastWill master, EndReport report, long beatMs) {
         if (pulse.revokedEpoch() >= master.masterEpoch()) {
-            report.send(Clock.monotonicMs() - beatMs);
+            report.send(BrokerEnd.BROKER_HUNG, Clock.monotonicMs() - beatMs);
         } else if (report.isReplaceable() || report.successor().isPresent()) {
             pulse.revoke(master.masterEpoch());
-            report.send(Clock.monotonicMs() - beatMs);
+            report.send(BrokerEnd.BROKER_HUNG, Clock.monotonicMs() - beatMs);
             log.accept("broker " + master.brokerId() + " of " + master.brokerName() + ", master under epoch "
                     + master.masterEpoch() + ", is hung; its write permit is revoked");
             whenReplaced.accept(master);

@@ -4,6 +4,7 @@ import io.mqcontroller.agent.core.LostCall;
 import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.runtime.HostLookup;
+import io.mqcontroller.proto.controller.BrokerEnd;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -28,13 +29,21 @@ final class Succession {
 
     private final long beganNanos = System.nanoTime();
     private final LastWill will;
+    private final BrokerEnd observed;
     private final EndReport report;
     private final ClientPorts ports;
     private final BooleanSupplier brokerIsBack;
     private final Consumer<String> log;
 
-    Succession(LastWill will, EndReport report, ClientPorts ports, BooleanSupplier brokerIsBack, Consumer<String> log) {
+    Succession(
+            LastWill will,
+            BrokerEnd observed,
+            EndReport report,
+            ClientPorts ports,
+            BooleanSupplier brokerIsBack,
+            Consumer<String> log) {
         this.will = will;
+        this.observed = observed;
         this.report = report;
         this.ports = ports;
         this.brokerIsBack = brokerIsBack;
@@ -47,7 +56,7 @@ final class Succession {
         if (forwards) {
             ports.take();
         }
-        report.send(elapsedMs());
+        report.send(observed, elapsedMs());
         // The kernel closes the broker's files one after the other, so the ports may outlast the pipe by a moment.
         if (forwards && !Wait.until(ports::take, TURN_MS)) {
             log.accept("clients are forwarded as soon as port " + will.port().number()
@@ -95,7 +104,7 @@ final class Succession {
             boolean urgent = master.isEmpty() && elapsedMs() < URGENT_MS;
             if (Clock.msSince(reportedNanos) >= (urgent ? TURN_MS : LOOK_AGAIN_MS)) {
                 reportedNanos = System.nanoTime();
-                report.send(elapsedMs());
+                report.send(observed, elapsedMs());
             }
             ports.work(master.isEmpty() && successorLikely ? ELECTION_TURN_MS : TURN_MS);
         }

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.companion;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.mqcontroller.agent.core.LostCall;
 import io.mqcontroller.agent.runtime.ControllerAccess;
+import io.mqcontroller.proto.controller.BrokerEnd;
 import io.mqcontroller.proto.controller.GroupReply;
 import io.mqcontroller.proto.controller.GroupView;
 import io.mqcontroller.proto.controller.Redundancy;
@@ -54,7 +55,7 @@ final class SuccessionWarmUp {
                 Socket client = new Socket(Proxy.NO_PROXY);
                 EndReport report = new EndReport(WILL, new ControllerLinks(_ -> ControllerAccess.PLAIN))) {
             AtomicBoolean done = new AtomicBoolean();
-            Succession succession = new Succession(WILL, report, ports, done::get, _ -> {});
+            Succession succession = new Succession(WILL, BrokerEnd.BROKER_EXITED, report, ports, done::get, _ -> {});
             succession.begin();
             client.connect(ports.address(), STEP_MS);
             // The connection waits for the election, as a real one does.

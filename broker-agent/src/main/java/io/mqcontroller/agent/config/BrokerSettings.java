@@ -2,9 +2,9 @@ package io.mqcontroller.agent.config;
 
 import io.mqcontroller.agent.compat.RocketMqRelease;
 import io.mqcontroller.agent.core.AgentKeys;
-import io.mqcontroller.agent.core.replica.Durability;
 import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.VirtualIpSetup;
+import io.mqcontroller.proto.controller.DurabilitySettings;
 import io.mqcontroller.shared.broker.BrokerConf;
 import io.mqcontroller.shared.broker.BrokerDefaults;
 import io.mqcontroller.shared.broker.RewrittenFile;
@@ -38,7 +38,7 @@ import org.apache.rocketmq.store.config.FlushDiskType;
  * @param properties the keys of the file
  * @param notices what counts differently from how it is written, a line each
  * @param durabilityWarnings the misspelt keys and values that put messages at risk, a line each
- * @param unreplicatedFeatures see {@link Durability}
+ * @param unreplicatedFeatures the keys that are on and keep state where it is not replicated
  */
 public record BrokerSettings(
         Path file,
@@ -184,18 +184,19 @@ public record BrokerSettings(
     }
 
     /** The values now: an operator can change most of them while the broker runs. */
-    public Durability durability(AgentConfig agent) {
-        return new Durability(
-                store.wantsAllInSync(),
-                store.getFlushDiskType() == FlushDiskType.SYNC_FLUSH,
-                store.getMinInSyncReplicas(),
-                store.getInSyncReplicas(),
-                store.isCleanFileForciblyEnable(),
-                store.configuredRetentionHours(),
-                agent.get(AgentKeys.RESEND_TRUNCATED),
-                checksClients(),
-                durabilityWarnings,
-                unreplicatedFeatures);
+    public DurabilitySettings durability(AgentConfig agent) {
+        return DurabilitySettings.newBuilder()
+                .setAllAck(store.wantsAllInSync())
+                .setSyncFlush(store.getFlushDiskType() == FlushDiskType.SYNC_FLUSH)
+                .setMinInSyncReplicas(Math.max(0, store.getMinInSyncReplicas()))
+                .setInSyncReplicas(Math.max(0, store.getInSyncReplicas()))
+                .setCleanForcibly(store.isCleanFileForciblyEnable())
+                .setFileReservedHours(Math.max(0, store.configuredRetentionHours()))
+                .setResendTruncated(agent.get(AgentKeys.RESEND_TRUNCATED))
+                .setAclEnabled(checksClients())
+                .addAllWarnings(durabilityWarnings)
+                .addAllUnreplicatedFeatures(unreplicatedFeatures)
+                .build();
     }
 
     /** The lines that this broker's file needs before RocketMQ's own launcher starts it. */

@@ -2,13 +2,13 @@ package io.mqcontroller.agent.health;
 
 import io.mqcontroller.agent.core.AgentState;
 import io.mqcontroller.agent.core.ReplicaView;
-import io.mqcontroller.agent.core.reports.CheckFailure;
 import io.mqcontroller.agent.peers.GroupIdentity;
 import io.mqcontroller.agent.peers.Peers;
 import io.mqcontroller.agent.peers.authentication.CredentialsQuestion;
 import io.mqcontroller.agent.peers.authentication.ReplicationProbe;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.runtime.Clock;
+import io.mqcontroller.proto.controller.FailedAddress;
 import io.mqcontroller.shared.log.LogLimiter;
 import io.mqcontroller.shared.net.Addresses;
 import java.io.IOException;
@@ -42,6 +42,9 @@ import org.apache.rocketmq.remoting.protocol.route.TopicRouteData;
 
 /** Tries the addresses that a master needs, with the broker's own connections and credentials. Each call blocks for seconds at most. */
 final class AddressChecks {
+    /** The {@code broker_id} in the failed check of a name server. */
+    private static final long NAME_SERVER = 0;
+
     private static final int TIMEOUT_MS = 2_500;
     private static final long REGISTRATION_PERIOD_MS = 30_000;
 
@@ -68,7 +71,7 @@ final class AddressChecks {
     }
 
     /** An unmodified broker would take the probe of its replication port for a slave, so only its client port is tried. */
-    Optional<CheckFailure> ofReplica(ReplicaView replica) {
+    Optional<FailedAddress> ofReplica(ReplicaView replica) {
         String address = replica.address();
         try {
             RemotingCommand response = call(
@@ -115,12 +118,12 @@ final class AddressChecks {
     }
 
     /** If so, the failure must not keep this slave from taking over. */
-    static boolean mayBeMastersFault(CheckFailure failure) {
-        return failure.reason().equals(MASTER_NOT_LISTED);
+    static boolean mayBeMastersFault(FailedAddress failure) {
+        return failure.getReason().equals(MASTER_NOT_LISTED);
     }
 
     /** Every broker has a topic with the name of its group, whose route is small in a cluster of any size. */
-    Optional<CheckFailure> ofNameServer(String address, Predicate<AgentState> hasState) {
+    Optional<FailedAddress> ofNameServer(String address, Predicate<AgentState> hasState) {
         try {
             if (address.equals(NO_NAME_SERVER)) {
                 throw new IOException("namesrvAddr is not set");
@@ -149,7 +152,7 @@ final class AddressChecks {
             }
             return Optional.empty();
         } catch (IOException | RuntimeException e) {
-            return failure(CheckFailure.NAME_SERVER, address, e);
+            return failure(NAME_SERVER, address, e);
         }
     }
 
@@ -219,8 +222,15 @@ final class AddressChecks {
         }
     }
 
-    private static Optional<CheckFailure> failure(long brokerId, String address, Exception e) {
-        return Optional.of(
-                new CheckFailure(brokerId, address, Objects.requireNonNullElse(e.getMessage(), e.toString())));
+    static FailedAddress failure(long brokerId, String address, String reason) {
+        return FailedAddress.newBuilder()
+                .setBrokerId(brokerId)
+                .setAddress(address)
+                .setReason(reason)
+                .build();
+    }
+
+    private static Optional<FailedAddress> failure(long brokerId, String address, Exception e) {
+        return Optional.of(failure(brokerId, address, Objects.requireNonNullElse(e.getMessage(), e.toString())));
     }
 }

@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.health;
 
-import io.mqcontroller.agent.core.reports.HealthReport.Dropped;
 import io.mqcontroller.agent.retention.Retention;
+import io.mqcontroller.proto.controller.DroppedMessages;
 import io.mqcontroller.shared.text.Plural;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class DropCounter implements Retention.Losses {
     /** The part of {@link #recent} that each consumer group has lost. */
     private final Map<String, Long> unconsumed = new HashMap<>();
 
-    private Optional<Dropped> recent = Optional.empty();
+    private Optional<DroppedMessages> recent = Optional.empty();
     private String deleted = "";
     private long lastMs;
 
@@ -71,13 +71,18 @@ public final class DropCounter implements Retention.Losses {
 
     private void count(long count, String what) {
         if (count > 0) {
-            long before = recent().map(Dropped::count).orElse(0L);
-            recent = Optional.of(new Dropped(before + count, what, System.currentTimeMillis(), deleted));
+            long before = recent().map(DroppedMessages::getCount).orElse(0L);
+            recent = Optional.of(DroppedMessages.newBuilder()
+                    .setCount(before + count)
+                    .setLast(what)
+                    .setLastWallMs(System.currentTimeMillis())
+                    .setUnconsumed(deleted)
+                    .build());
             lastMs = nowMs.getAsLong();
         }
     }
 
-    synchronized Optional<Dropped> recent() {
+    synchronized Optional<DroppedMessages> recent() {
         return recent.filter(any -> nowMs.getAsLong() - lastMs < REPORTED_FOR_MS);
     }
 }

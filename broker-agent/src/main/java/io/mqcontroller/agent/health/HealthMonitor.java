@@ -3,12 +3,6 @@ package io.mqcontroller.agent.health;
 import io.mqcontroller.agent.core.AgentState;
 import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.core.ReplicaView;
-import io.mqcontroller.agent.core.reports.CheckFailure;
-import io.mqcontroller.agent.core.reports.ClientCensus;
-import io.mqcontroller.agent.core.reports.HealthReport;
-import io.mqcontroller.agent.core.reports.OverdueAges;
-import io.mqcontroller.agent.core.reports.ReplicationEncryption;
-import io.mqcontroller.agent.core.reports.SendTally;
 import io.mqcontroller.agent.health.decide.ConnectionStorms;
 import io.mqcontroller.agent.health.decide.SendWindow;
 import io.mqcontroller.agent.health.decide.SyncWaits;
@@ -20,6 +14,13 @@ import io.mqcontroller.agent.peers.Peers;
 import io.mqcontroller.agent.peers.authentication.ReplicationProbe;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.Clock;
+import io.mqcontroller.proto.controller.ConnectedClients;
+import io.mqcontroller.proto.controller.DroppedMessages;
+import io.mqcontroller.proto.controller.FailedAddress;
+import io.mqcontroller.proto.controller.ReplicaHealth;
+import io.mqcontroller.proto.controller.ReplicationTls;
+import io.mqcontroller.proto.controller.SendCounts;
+import io.mqcontroller.shared.broker.Measurements;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -28,20 +29,22 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.constant.PermName;
 import org.apache.rocketmq.store.MessageStore;
 
-/** Keeps the {@link HealthReport} for the heartbeats up to date, and logs when a problem begins or ends. */
+/** Keeps the {@link ReplicaHealth} for the heartbeats up to date, and logs when a problem begins or ends. */
 public final class HealthMonitor {
     private static final int SAMPLES_PER_ROUND = 12;
+    private static final int MAX_FAILED_CHECKS = 8;
 
     private final BrokerController broker;
     private final SendCounter sends;
     private final Deliveries deliveries;
-    private final Supplier<ClientCensus> census;
-    private final Supplier<ReplicationEncryption> encryption;
+    private final Supplier<ConnectedClients> census;
+    private final Supplier<ReplicationTls> encryption;
     private final Supplier<List<String>> wastedConnections;
     private final DescriptorGuard descriptors;
     private final Supplier<BrokerAgent> agent;
@@ -53,22 +56,22 @@ public final class HealthMonitor {
     private final SyncWaits syncs = new SyncWaits();
     private final RepeatedChecks<ReplicaView> replicas;
     private final RepeatedChecks<String> nameServers;
-    private Optional<HealthReport.Dropped> loggedDrop = Optional.empty();
+    private DroppedMessages loggedDrop = DroppedMessages.getDefaultInstance();
     private long samples;
-    private ClientCensus clients;
+    private ConnectedClients clients;
     private Set<String> logged = Set.of();
-    private volatile Optional<HealthReport> report = Optional.empty();
+    private volatile Optional<ReplicaHealth> report = Optional.empty();
 
     public HealthMonitor(
             BrokerController broker,
             Peers peers,
             SendCounter sends,
             Deliveries deliveries,
-            Supplier<ClientCensus> census,
+            Supplier<ConnectedClients> census,
             Supplier<List<String>> wastedConnections,
             DescriptorGuard descriptors,
             ReplicationProbe probe,
-            Supplier<ReplicationEncryption> encryption,
+            Supplier<ReplicationTls> encryption,
             Supplier<BrokerAgent> agent) {
         this.broker = broker;
         this.sends = sends;
@@ -102,7 +105,7 @@ public final class HealthMonitor {
         jobs.end();
     }
 
-    public Optional<HealthReport> report() {
+    public Optional<ReplicaHealth> report() {
         return report;
     }
 
@@ -122,7 +125,7 @@ public final class HealthMonitor {
                     .flatMap(peer -> replicationFailure(peer).flatMap(first -> replicationFailure(peer)))
                     .ifPresent(failure ->
                             both.completeExceptionally(new IOException("no slave could replicate from its address "
-                                    + failure.address() + ": " + failure.reason())));
+                                    + failure.getAddress() + ": " + failure.getReason())));
             preparation.whenComplete((done, failure) -> {
                 if (failure == null) {
                     both.complete(null);
@@ -134,8 +137,8 @@ public final class HealthMonitor {
         return both;
     }
 
-    private Optional<CheckFailure> replicationFailure(ReplicaView peer) {
-        return addresses.ofReplica(peer).filter(failure -> failure.address().equals(peer.haAddress()));
+    private Optional<FailedAddress> replicationFailure(ReplicaView peer) {
+        return addresses.ofReplica(peer).filter(failure -> failure.getAddress().equals(peer.haAddress()));
     }
 
     private boolean hasState(AgentState state) {
@@ -160,21 +163,24 @@ public final class HealthMonitor {
         long logEnd = store.getMaxPhyOffset();
         syncs.observe(logEnd, store.isSyncDiskFlush() ? store.getFlushedWhere() : logEnd, nowMs);
         List<String> configured = addresses.nameServers();
-        List<CheckFailure> ofNameServers = nameServers.failures(configured, status.roleEpoch());
-        HealthReport now = new HealthReport(
-                setEpoch,
-                sampleSends(setEpoch, nowMs),
-                syncs.longestMs(),
-                syncs.isSlow(),
-                !PermName.isWriteable(broker.getBrokerConfig().getBrokerPermission()),
-                Stream.of(ownFailures(status), replicas.failures(peers(), setEpoch), ofNameServers)
-                        .flatMap(List::stream)
-                        .toList(),
-                ofNameServers.size() == configured.size()
-                        && ofNameServers.stream().noneMatch(AddressChecks::mayBeMastersFault),
-                clients,
-                encryption.get(),
-                deliveries.sample(setEpoch, nowMs));
+        List<FailedAddress> ofNameServers = nameServers.failures(configured, status.roleEpoch());
+        List<FailedAddress> failures = Stream.of(
+                        ownFailures(status), replicas.failures(peers(), setEpoch), ofNameServers)
+                .flatMap(List::stream)
+                .toList();
+        ReplicaHealth.Builder health = deliveries
+                .sample(setEpoch, nowMs)
+                .setSyncStateSetEpoch(setEpoch)
+                .setSyncWaitMs(syncs.longestMs())
+                .setSlowDisk(syncs.isSlow())
+                .setReadOnly(!PermName.isWriteable(broker.getBrokerConfig().getBrokerPermission()))
+                .addAllFailedChecks(failures.subList(0, Math.min(MAX_FAILED_CHECKS, failures.size())))
+                .setNoRoute(ofNameServers.size() == configured.size()
+                        && ofNameServers.stream().noneMatch(AddressChecks::mayBeMastersFault))
+                .setClients(clients)
+                .setReplicationTls(encryption.get());
+        addSends(health, nowMs);
+        ReplicaHealth now = health.build();
         report = Optional.of(now);
         if (++samples % SAMPLES_PER_ROUND == 0) {
             replicas.beginRound();
@@ -186,53 +192,58 @@ public final class HealthMonitor {
                         () -> addresses.sizeLimitOf(peer).ifPresent(sends::onOtherLimit)));
             }
         }
-        logChanges(now);
+        logChanges(now, failures);
     }
 
-    private List<CheckFailure> ownFailures(AgentStatus status) {
+    private List<FailedAddress> ownFailures(AgentStatus status) {
         return descriptors
                 .problem()
                 .filter(any -> status.brokerId() > 0)
-                .map(problem -> new CheckFailure(status.brokerId(), broker.getBrokerAddr(), problem))
+                .map(problem -> AddressChecks.failure(status.brokerId(), broker.getBrokerAddr(), problem))
                 .stream()
                 .toList();
     }
 
-    private HealthReport.Sends sampleSends(int setEpoch, long nowMs) {
+    private void addSends(ReplicaHealth.Builder health, long nowMs) {
         sends.onOwnLimit(broker.getMessageStoreConfig().getMaxMessageSize());
-        SendTally total = sends.total();
-        window.observe(total, setEpoch, nowMs);
-        storms.observe(wastedConnections.get(), total.acknowledged(), nowMs);
-        return storms.applyTo(window.summary(sends.lastFailure()));
+        SendCounts total = sends.total();
+        window.observe(total, health.getSyncStateSetEpoch(), nowMs);
+        storms.observe(wastedConnections.get(), total.getAcknowledged(), nowMs);
+        storms.applyTo(health.setSends(total)
+                .setRecentSends(window.recent())
+                .setSendsFail(window.isFailing())
+                .setSendFailure(window.ifRelevant(sends.lastFailure())));
     }
 
-    private void logChanges(HealthReport now) {
+    private void logChanges(ReplicaHealth now, List<FailedAddress> failures) {
         Map<String, String> problems = new TreeMap<>();
         // A slave rightly rejects a client that ignores the routes. Only the leader can weigh that.
-        if (now.sends().failing() && hasState(AgentState.MASTER)) {
-            problems.put("most sends fail", now.sends().lastFailure());
+        if (now.getSendsFail() && hasState(AgentState.MASTER)) {
+            problems.put("most sends fail", now.getSendFailure());
         }
-        HealthReport.Deliveries delivered = now.deliveries();
-        if (delivered.pulls().failing() && hasState(AgentState.MASTER)) {
-            problems.put("most pulls and pops are rejected", delivered.pulls().lastFailure());
+        if (now.getPullsFail() && hasState(AgentState.MASTER)) {
+            problems.put("most pulls and pops are rejected", now.getPullFailure());
         }
-        delivered
-                .overdue()
-                .filter(OverdueAges::isProblem)
-                .ifPresent(ages -> problems.put("deliveries are overdue", ages.text()));
-        if (now.slowDisk()) {
-            problems.put("the disk is slow", "the commit log waits " + now.syncWaitMs() + " ms for a sync");
+        if (now.getDeliveriesOverdue()) {
+            problems.put(
+                    "deliveries are overdue",
+                    Measurements.byKind(now.getOverdue()).entrySet().stream()
+                            .map(age -> age.getKey() + " " + age.getValue() + " ms")
+                            .collect(Collectors.joining(", ")));
         }
-        if (!now.replication().problem().isEmpty()) {
-            problems.put("replication cannot be encrypted", now.replication().problem());
+        if (now.getSlowDisk()) {
+            problems.put("the disk is slow", "the commit log waits " + now.getSyncWaitMs() + " ms for a sync");
         }
-        now.failedChecks()
-                .forEach(failure -> problems.put("the check of " + failure.address() + " fails", failure.reason()));
+        if (!now.getReplicationTls().getProblem().isEmpty()) {
+            problems.put(
+                    "replication cannot be encrypted", now.getReplicationTls().getProblem());
+        }
+        failures.forEach(
+                failure -> problems.put("the check of " + failure.getAddress() + " fails", failure.getReason()));
         BrokerLog log = new BrokerLog();
-        if (!delivered.dropped().equals(loggedDrop)) {
-            loggedDrop = delivered.dropped();
-            loggedDrop.ifPresent(dropped ->
-                    log.warn("event=messages_dropped count=" + dropped.count() + ": " + dropped.last(), null));
+        if (now.hasDropped() && !now.getDropped().equals(loggedDrop)) {
+            loggedDrop = now.getDropped();
+            log.warn("event=messages_dropped count=" + loggedDrop.getCount() + ": " + loggedDrop.getLast(), null);
         }
         problems.forEach((problem, reason) -> {
             if (!logged.contains(problem)) {

@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.health;
 
-import io.mqcontroller.agent.core.reports.SendTally;
+import io.mqcontroller.proto.controller.SendCounts;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
@@ -50,8 +50,12 @@ public final class PullCounter {
     }
 
     /** A served request counts as acknowledged. */
-    SendTally total() {
-        return new SendTally(served.sum(), 0, rejected.sum(), 0, invalid.sum());
+    SendCounts total() {
+        return SendCounts.newBuilder()
+                .setAcknowledged(served.sum())
+                .setRejected(rejected.sum())
+                .setInvalid(invalid.sum())
+                .build();
     }
 
     String lastFailure() {

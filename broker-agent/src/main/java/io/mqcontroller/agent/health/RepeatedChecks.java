@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.health;
 
-import io.mqcontroller.agent.core.reports.CheckFailure;
+import io.mqcontroller.proto.controller.FailedAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,28 +14,28 @@ import org.jspecify.annotations.Nullable;
 final class RepeatedChecks<T> {
     private static final int REPORTED_AFTER = 3;
 
-    private final Function<T, CompletableFuture<Optional<CheckFailure>>> check;
+    private final Function<T, CompletableFuture<Optional<FailedAddress>>> check;
     private final Map<T, Streak> streaks = new LinkedHashMap<>();
     private int epoch;
 
     private static final class Streak {
         @Nullable
-        CompletableFuture<Optional<CheckFailure>> running;
+        CompletableFuture<Optional<FailedAddress>> running;
 
-        Optional<CheckFailure> last = Optional.empty();
+        Optional<FailedAddress> last = Optional.empty();
         int failures;
     }
 
     /** @param check must complete, and not exceptionally */
-    RepeatedChecks(Function<T, CompletableFuture<Optional<CheckFailure>>> check) {
+    RepeatedChecks(Function<T, CompletableFuture<Optional<FailedAddress>>> check) {
         this.check = check;
     }
 
     /** Takes in the finished checks. Forgets what was begun under another epoch, or for a target that is not listed any more. */
-    List<CheckFailure> failures(List<T> targets, int epoch) {
+    List<FailedAddress> failures(List<T> targets, int epoch) {
         streaks.keySet().retainAll(epoch == this.epoch ? targets : List.of());
         this.epoch = epoch;
-        List<CheckFailure> found = new ArrayList<>();
+        List<FailedAddress> found = new ArrayList<>();
         for (T target : targets) {
             Streak streak = streaks.computeIfAbsent(target, first -> new Streak());
             if (streak.running != null && streak.running.isDone()) {

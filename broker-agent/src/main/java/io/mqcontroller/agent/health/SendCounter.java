@@ -1,8 +1,8 @@
 package io.mqcontroller.agent.health;
 
 import io.mqcontroller.agent.core.reports.SendOutcome;
-import io.mqcontroller.agent.core.reports.SendTally;
 import io.mqcontroller.agent.health.decide.FailedMessages;
+import io.mqcontroller.proto.controller.SendCounts;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -103,13 +103,14 @@ public final class SendCounter {
         counts.incrementAndGet(outcome.ordinal());
     }
 
-    public SendTally total() {
-        return new SendTally(
-                of(SendOutcome.ACKNOWLEDGED),
-                of(SendOutcome.LATE),
-                of(SendOutcome.REJECTED),
-                of(SendOutcome.ABANDONED),
-                of(SendOutcome.INVALID));
+    public SendCounts total() {
+        return SendCounts.newBuilder()
+                .setAcknowledged(of(SendOutcome.ACKNOWLEDGED))
+                .setLate(of(SendOutcome.LATE))
+                .setRejected(of(SendOutcome.REJECTED))
+                .setAbandoned(of(SendOutcome.ABANDONED))
+                .setInvalid(of(SendOutcome.INVALID))
+                .build();
     }
 
     private long of(SendOutcome outcome) {

@@ -1,7 +1,6 @@
 package io.mqcontroller.agent.replication;
 
 import io.mqcontroller.agent.config.AgentStoreConfig;
-import io.mqcontroller.agent.core.reports.ReplicationEncryption.ToMaster;
 import io.mqcontroller.agent.core.reports.Work;
 import io.mqcontroller.agent.jobs.FirstRetries;
 import io.mqcontroller.agent.log.CopyCheck;
@@ -404,11 +403,10 @@ public final class AgentHaClient implements HAClient, ArrivingLog.Client {
                 : Optional.empty();
     }
 
-    /** For any thread. */
-    ToMaster linkState() {
+    /** Returns "tls" or "plaintext" while it replicates. For any thread. */
+    Optional<String> linkState() {
         return link.filter(_ -> getCurrentState() == HAConnectionState.TRANSFER)
-                .map(present -> present.isEncrypted() ? ToMaster.TLS : ToMaster.PLAINTEXT)
-                .orElse(ToMaster.NONE);
+                .map(present -> present.isEncrypted() ? "tls" : "plaintext");
     }
 
     private boolean replicates() {

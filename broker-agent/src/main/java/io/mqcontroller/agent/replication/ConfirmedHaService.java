@@ -6,7 +6,6 @@ import io.mqcontroller.agent.compat.StoreInternals;
 import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.EpochHistory;
 import io.mqcontroller.agent.core.Unfitness;
-import io.mqcontroller.agent.core.reports.ReplicationEncryption;
 import io.mqcontroller.agent.core.reports.Work;
 import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.log.AckWatermark;
@@ -21,10 +20,10 @@ import io.mqcontroller.agent.peers.authentication.ReplicaAuthenticator;
 import io.mqcontroller.agent.peers.authentication.SlaveAuthentication;
 import io.mqcontroller.agent.peers.authentication.SlaveHandshake;
 import io.mqcontroller.agent.peers.tls.Link;
-import io.mqcontroller.agent.peers.tls.ReplicationTls;
 import io.mqcontroller.agent.queues.follow.ReplicatedQueues;
 import io.mqcontroller.agent.runtime.ReplicatedState;
 import io.mqcontroller.agent.runtime.WorkMonitor;
+import io.mqcontroller.proto.controller.ReplicationTls;
 import io.mqcontroller.shared.broker.ReplicationTlsMode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -267,10 +266,14 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         return getDefaultMessageStore().isTransientStorePoolEnable() && !writes.isEmpty();
     }
 
-    public ReplicationEncryption encryption() {
-        ReplicationTls tls = authenticator.tls();
-        return new ReplicationEncryption(
-                tls.mode(), client != null ? client.linkState() : ReplicationEncryption.ToMaster.NONE, tls.problem());
+    public ReplicationTls encryption() {
+        return ReplicationTls.newBuilder()
+                .setMode(tlsMode().text())
+                .setLink(Optional.ofNullable(client)
+                        .flatMap(AgentHaClient::linkState)
+                        .orElse("none"))
+                .setProblem(authenticator.tls().problem())
+                .build();
     }
 
     public ReplicationTlsMode tlsMode() {

@@ -6,6 +6,7 @@ import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.jobs.JobScope;
 import io.mqcontroller.agent.services.PendingMessages;
 import io.mqcontroller.agent.services.progress.Pending;
+import io.mqcontroller.proto.controller.HeldFiles;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
@@ -200,8 +201,8 @@ public final class Retention {
             LOG.warn(
                     "agent: the commit log is kept beyond fileReservedTime from offset {} on, {}for {}; check that the disk has space for that",
                     hold.oldest().logPosition(),
-                    held.untilWallMs() == 0 ? "" : "until " + Instant.ofEpochMilli(held.untilWallMs()) + ", ",
-                    held.cause());
+                    held.getUntilWallMs() == 0 ? "" : "until " + Instant.ofEpochMilli(held.getUntilWallMs()) + ", ",
+                    held.getCause());
         }
     }
 }

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.retention;
 import io.mqcontroller.agent.config.AgentStoreConfig;
 import io.mqcontroller.agent.services.progress.Pending;
 import io.mqcontroller.agent.services.progress.Pending.Oldest;
+import io.mqcontroller.proto.controller.HeldFiles;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.rocketmq.store.DefaultMessageStore;
@@ -73,7 +74,13 @@ final class RetentionHold {
                 .mapToLong(MappedFile::getFileSize)
                 .sum();
         long untilMs = first.equals(pending.timely()) ? Math.max(nowWallMs, first.untilWallMs()) : 0;
-        return bytes == 0 ? Optional.empty() : Optional.of(new HeldFiles(first.cause(), bytes, untilMs));
+        return bytes == 0
+                ? Optional.empty()
+                : Optional.of(HeldFiles.newBuilder()
+                        .setCause(first.cause())
+                        .setBytes(bytes)
+                        .setUntilWallMs(untilMs)
+                        .build());
     }
 
     /** The run of expired files that begins with the one at this log position. The file that is being written never expires. */

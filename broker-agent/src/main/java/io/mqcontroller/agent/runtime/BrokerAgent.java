@@ -283,7 +283,7 @@ public final class BrokerAgent {
                 position.confirmOffset(),
                 position.epochStartOffset(),
                 replica.wantedAckRule(),
-                replica.durability().minInSyncReplicas(),
+                replica.minInSyncReplicas(),
                 probe.unfit(),
                 slaves,
                 replica.switchProgress(),

@@ -5,12 +5,11 @@ import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.LostCall;
 import io.mqcontroller.agent.core.SlaveProgress;
 import io.mqcontroller.agent.core.Unfitness;
-import io.mqcontroller.agent.core.replica.Durability;
 import io.mqcontroller.agent.core.replica.LogPosition;
 import io.mqcontroller.agent.core.replica.MasterRole;
 import io.mqcontroller.agent.core.replica.SlaveRole;
 import io.mqcontroller.agent.core.replica.StoreCondition;
-import io.mqcontroller.agent.core.reports.ComparisonOrder;
+import io.mqcontroller.proto.controller.LogOrder;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -135,7 +134,7 @@ public interface BrokerReplica {
 
     /**
      * Sets the {@code minInSyncReplicas} that applies unless the broker has a value of its own. From the return on the broker enforces
-     * the result, and reports it in its {@link #durability}.
+     * the result, and reports it in its {@link #minInSyncReplicas}.
      */
     void useGroupMinimum(int minimum);
 
@@ -165,11 +164,11 @@ public interface BrokerReplica {
     StoreCondition storeCondition();
 
     /** From any thread. */
-    Durability durability();
+    int minInSyncReplicas();
 
     /** Called for each heartbeat. */
     ReplicaDescription describe();
 
-    /** Compares the log now. The same order comes again until {@link ReplicaDescription#logComparison} has its number. From any thread. */
-    void compareLog(ComparisonOrder order);
+    /** Compares the log now. The same order comes again until the {@link ReplicaDescription#status} has its number. From any thread. */
+    void compareLog(LogOrder order);
 }

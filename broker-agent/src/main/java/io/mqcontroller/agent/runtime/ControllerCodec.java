@@ -10,13 +10,6 @@ import io.mqcontroller.agent.core.HandOverOrder;
 import io.mqcontroller.agent.core.ReplicaView;
 import io.mqcontroller.agent.core.SyncStateSet;
 import io.mqcontroller.agent.core.Unfitness;
-import io.mqcontroller.agent.core.replica.Durability;
-import io.mqcontroller.agent.core.reports.ClientCensus;
-import io.mqcontroller.agent.core.reports.ComparisonOrder;
-import io.mqcontroller.agent.core.reports.HealthReport;
-import io.mqcontroller.agent.core.reports.LogComparison;
-import io.mqcontroller.agent.core.reports.SendTally;
-import io.mqcontroller.agent.core.reports.WorkProgress;
 import io.mqcontroller.proto.controller.AgentRole;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.AlterSyncStateSetRequest;
@@ -25,7 +18,6 @@ import io.mqcontroller.proto.controller.Candidacy;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ClientHello;
 import io.mqcontroller.proto.controller.ClusterRequest;
-import io.mqcontroller.proto.controller.ConnectionCount;
 import io.mqcontroller.proto.controller.ControllerMember;
 import io.mqcontroller.proto.controller.DurabilitySettings;
 import io.mqcontroller.proto.controller.ElectMasterRequest;
@@ -36,19 +28,18 @@ import io.mqcontroller.proto.controller.HandOverReport;
 import io.mqcontroller.proto.controller.HeartbeatReply;
 import io.mqcontroller.proto.controller.HeartbeatRequest;
 import io.mqcontroller.proto.controller.KnownState;
-import io.mqcontroller.proto.controller.LogState;
 import io.mqcontroller.proto.controller.NextBrokerIdRequest;
 import io.mqcontroller.proto.controller.NodeKind;
 import io.mqcontroller.proto.controller.RegisterRequest;
 import io.mqcontroller.proto.controller.RelayedTruncationResponse;
-import io.mqcontroller.proto.controller.ReplicaHealth;
-import io.mqcontroller.proto.controller.SendCounts;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.SlaveStatus;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.proto.controller.TruncationReport;
 import io.mqcontroller.proto.controller.TruncationResponse;
 import io.mqcontroller.proto.controller.UnfitCode;
+import io.mqcontroller.proto.frame.FrameFormat;
+import io.mqcontroller.shared.broker.MessageBounds;
 import io.mqcontroller.shared.broker.PeerProfile;
 import io.mqcontroller.shared.broker.ReplicationTlsMode;
 import java.util.ArrayList;
@@ -63,11 +54,8 @@ public final class ControllerCodec {
     /** The request id of a frame that gets no response. The core never uses it. */
     private static final long UNANSWERED = ControllerConnection.PROOF - 1;
 
-    /** A controller keeps no more of a text, and closes the connection when a heartbeat is too long. */
-    private static final int MAX_TEXT_LENGTH = 255;
-
-    private static final int MAX_WARNINGS = 8;
-    private static final int MAX_FAILED_CHECKS = 8;
+    /** A controller closes the connection when a heartbeat is too long. A status has this size only with an unusually long text. */
+    private static final int MAX_STATUS_BYTES = FrameFormat.MAX_FIRST_PAYLOAD_BYTES / 4;
 
     private final GroupName group;
     private final String zone;
@@ -159,31 +147,25 @@ public final class ControllerCodec {
         return slave.lagMessages() < 0 ? status : status.setLagMessages(slave.lagMessages());
     }
 
-    private HeartbeatRequest heartbeat(ControllerRequest.Heartbeat heartbeat) {
-        ReplicaDescription replica = descriptions.get();
-        AgentStatus.Builder status = AgentStatus.newBuilder()
+    /** Adds what the core and the agent's keys know to the broker's own part. */
+    private AgentStatus status(ControllerRequest.Heartbeat heartbeat, AgentStatus ofBroker) {
+        AgentStatus.Builder status = ofBroker.toBuilder()
                 .setLeaseRemainingMs(heartbeat.status().leaseRemainingMs())
                 .setFencings(heartbeat.status().fencings())
-                .setPeerTokenDigest(replica.peerTokenDigest())
                 .setZone(zone);
+        status.getDurabilityBuilder().setLeaseMode(leaseMode).addAllClientFailover(clientFailover);
         heartbeat.status().slaves().forEach(slave -> status.addSlaves(status(slave)));
-        replica.logComparison().ifPresent(comparison -> status.setLogComparison(message(comparison)));
-        status.setDurability(durability(replica.durability()).putAllClientSettings(replica.clientSettings()));
-        replica.certificateExpiry().ifPresent(end -> status.setCertificateExpiryMs(end.toEpochMilli()));
-        replica.cutOff().ifPresent(status::setCutOff);
-        status.addAllWork(messages(replica.work())).addAllConnectedSlaves(replica.connectedSlaves());
-        replica.health().ifPresent(health -> status.setHealth(message(health)));
-        // The probe that would update the condition hangs with the disk.
-        String rejection = heartbeat
+        // The probe that would update the store's condition hangs with the disk.
+        heartbeat
                 .unfit()
                 .filter(unfit -> unfit.code() == Unfitness.Code.STORE_HUNG)
-                .map(Unfitness::text)
-                .or(replica.store()::rejection)
-                .orElse("");
-        status.setStoreRejection(truncated(rejection))
-                .setDiskNearlyFull(replica.store().diskNearlyFull())
-                .setBrokerVersion(truncated(replica.release().version()))
-                .setBrokerVersionWarning(truncated(replica.release().warning()));
+                .ifPresent(hung -> status.setStoreRejection(hung.text()));
+        AgentStatus whole = status.build();
+        return whole.getSerializedSize() > MAX_STATUS_BYTES ? MessageBounds.bound(whole) : whole;
+    }
+
+    private HeartbeatRequest heartbeat(ControllerRequest.Heartbeat heartbeat) {
+        ReplicaDescription replica = descriptions.get();
         KnownState.Builder known = known(heartbeat.known()).setWritesBlocked(heartbeat.writesBlocked());
         heartbeat.electable().ifPresent(offer -> known.setElectable(message(offer)));
         return HeartbeatRequest.newBuilder()
@@ -208,7 +190,7 @@ public final class ControllerCodec {
                         .unfit()
                         .map(unfit -> UnfitCode.valueOf("UNFIT_" + unfit.code()))
                         .orElse(UnfitCode.UNFIT_UNSPECIFIED))
-                .setStatus(status)
+                .setStatus(status(heartbeat, replica.status()))
                 .setHandOver(HandOverReport.newBuilder()
                         .setOrder(heartbeat.handOver().order())
                         .setTo(heartbeat.handOver().to())
@@ -224,98 +206,6 @@ public final class ControllerCodec {
                 .build();
     }
 
-    static List<io.mqcontroller.proto.controller.WorkProgress> messages(List<WorkProgress> steps) {
-        return steps.stream().map(ControllerCodec::message).toList();
-    }
-
-    private static io.mqcontroller.proto.controller.WorkProgress message(WorkProgress step) {
-        var message = io.mqcontroller.proto.controller.WorkProgress.newBuilder()
-                .setCode(step.work().name())
-                .setActivity(step.work().activity())
-                .setDone(step.done())
-                .setTotal(step.total())
-                .setUnit(step.work().unit())
-                .setElapsedMs(step.elapsedMs())
-                .setStalled(step.stalled())
-                .setCatchesUp(step.work().catchesUp());
-        step.remainingMs().ifPresent(message::setRemainingMs);
-        return message.build();
-    }
-
-    private static ReplicaHealth.Builder message(HealthReport health) {
-        ReplicaHealth.Builder message = ReplicaHealth.newBuilder()
-                .setSyncStateSetEpoch(health.setEpoch())
-                .setSends(message(health.sends().total()))
-                .setRecentSends(message(health.sends().recent()))
-                .setSendsFail(health.sends().failing())
-                .setSendFailure(truncated(health.sends().lastFailure()))
-                .setSyncWaitMs(health.syncWaitMs())
-                .setSlowDisk(health.slowDisk())
-                .setReadOnly(health.readOnly())
-                .setNoRoute(health.noRoute());
-        message.getClientsBuilder()
-                .setTlsRequired(health.clients().tlsRequired())
-                .setWithoutTls(message(health.clients().withoutTls()))
-                .setWithFailoverBug(message(health.clients().withFailoverBug()));
-        message.getReplicationTlsBuilder()
-                .setMode(health.replication().mode().text())
-                .setLink(health.replication().link().name().toLowerCase(Locale.ROOT))
-                .setProblem(truncated(health.replication().problem()));
-        health.failedChecks().stream()
-                .limit(MAX_FAILED_CHECKS)
-                .forEach(failure -> message.addFailedChecksBuilder()
-                        .setBrokerId(failure.brokerId())
-                        .setAddress(truncated(failure.address()))
-                        .setReason(truncated(failure.reason())));
-        addDeliveries(message, health.deliveries());
-        return message;
-    }
-
-    private static void addDeliveries(ReplicaHealth.Builder message, HealthReport.Deliveries deliveries) {
-        SendTally pulls = deliveries.pulls().recent();
-        message.setPullsFail(deliveries.pulls().failing())
-                .setPullFailure(truncated(deliveries.pulls().lastFailure()))
-                .setWriteOnly(deliveries.writeOnly())
-                .getRecentPullsBuilder()
-                .setServed(pulls.acknowledged())
-                .setRejected(pulls.failed())
-                .setInvalid(pulls.invalid());
-        deliveries
-                .overdue()
-                .ifPresent(ages -> message.setDeliveriesOverdue(ages.isProblem())
-                        .getOverdueBuilder()
-                        .setTimedMs(ages.timedMs())
-                        .setDelayedMs(ages.delayedMs())
-                        .setPoppedMs(ages.poppedMs())
-                        .setTransactionalMs(ages.transactionalMs()));
-        deliveries
-                .dropped()
-                .ifPresent(dropped -> message.getDroppedBuilder()
-                        .setCount(dropped.count())
-                        .setLast(truncated(dropped.last()))
-                        .setUnconsumed(truncated(dropped.unconsumed()))
-                        .setLastWallMs(dropped.lastWallMs()));
-        deliveries
-                .hold()
-                .ifPresent(held -> message.getRetentionHoldBuilder()
-                        .setCause(truncated(held.cause()))
-                        .setBytes(held.bytes())
-                        .setUntilWallMs(held.untilWallMs()));
-    }
-
-    private static ConnectionCount.Builder message(ClientCensus.Connections connections) {
-        return ConnectionCount.newBuilder().setCount(connections.count()).addAllExamples(connections.examples());
-    }
-
-    private static SendCounts.Builder message(SendTally sends) {
-        return SendCounts.newBuilder()
-                .setAcknowledged(sends.acknowledged())
-                .setLate(sends.late())
-                .setRejected(sends.rejected())
-                .setAbandoned(sends.abandoned())
-                .setInvalid(sends.invalid());
-    }
-
     private static List<String> clientFailover(AgentConfig config) {
         List<String> means = new ArrayList<>();
         if (config.get(AgentKeys.KILL_FROZEN_BROKER)
@@ -328,25 +218,6 @@ public final class ControllerCodec {
         }
         config.masterService().ifPresent(service -> means.add("masterService"));
         return means.isEmpty() ? List.of("routeRefresh") : means;
-    }
-
-    private DurabilitySettings.Builder durability(Durability settings) {
-        return DurabilitySettings.newBuilder()
-                .setAllAck(settings.allAck())
-                .setSyncFlush(settings.syncFlush())
-                .setMinInSyncReplicas(Math.max(0, settings.minInSyncReplicas()))
-                .setInSyncReplicas(Math.max(0, settings.inSyncReplicas()))
-                .setCleanForcibly(settings.cleanForcibly())
-                .setFileReservedHours(Math.max(0, settings.fileReservedHours()))
-                .setLeaseMode(leaseMode)
-                .addAllClientFailover(clientFailover)
-                .setResendTruncated(settings.resendTruncated())
-                .setAclEnabled(settings.aclEnabled())
-                .addAllUnreplicatedFeatures(settings.unreplicatedFeatures())
-                .addAllWarnings(settings.warnings().stream()
-                        .limit(MAX_WARNINGS)
-                        .map(ControllerCodec::truncated)
-                        .toList());
     }
 
     static ClientFrame withClocks(ClientFrame heartbeat, long wallMs, long monotonicMs) {
@@ -376,8 +247,8 @@ public final class ControllerCodec {
 
     private static Candidacy.Builder candidacy(ReplicaDescription replica, String ownAddress) {
         // A master that needs no slave accepts writes sooner if it begins alone.
-        boolean needsSlaves =
-                replica.durability().allAck() && replica.durability().minInSyncReplicas() > 1;
+        DurabilitySettings durability = replica.status().getDurability();
+        boolean needsSlaves = durability.getAllAck() && durability.getMinInSyncReplicas() > 1;
         Candidacy.Builder candidacy = Candidacy.newBuilder()
                 .setAwaitsLease(true)
                 .setStaysElectable(replica.staysElectable())
@@ -406,34 +277,6 @@ public final class ControllerCodec {
                 .setMasterEpoch(view.masterEpoch())
                 .addAllSyncStateSet(view.syncStateSet().members())
                 .setSyncStateSetEpoch(Math.max(0, view.syncStateSet().epoch()));
-    }
-
-    private static String truncated(String text) {
-        return text.substring(0, Math.min(MAX_TEXT_LENGTH, text.length()));
-    }
-
-    private static io.mqcontroller.proto.controller.LogComparison message(LogComparison log) {
-        io.mqcontroller.proto.controller.LogComparison.Builder message =
-                io.mqcontroller.proto.controller.LogComparison.newBuilder()
-                        .setState(LogState.valueOf("LOG_" + log.state().name()))
-                        .setTotalBytes(log.totalBytes())
-                        .setComparedBytes(log.comparedBytes())
-                        .setDifferences(log.differences())
-                        .setRepairedBytes(log.repairedBytes())
-                        .setDamage(log.damage())
-                        .setOrder(log.order());
-        log.wholePassMsAgo().ifPresent(message::setWholePassMsAgo);
-        log.differenceMsAgo().ifPresent(message::setDifferenceMsAgo);
-        return message.build();
-    }
-
-    /** The order to compare the log, if the frame has one; only the answer to a heartbeat may. */
-    static Optional<ComparisonOrder> comparisonOrder(ServerFrame frame) {
-        return frame.getHeartbeat().hasLogOrder()
-                ? Optional.of(new ComparisonOrder(
-                        frame.getHeartbeat().getLogOrder().getOrder(),
-                        frame.getHeartbeat().getLogOrder().getNewestBytes()))
-                : Optional.empty();
     }
 
     /** Reads an answer. An answer of an unknown kind counts as "not done". */

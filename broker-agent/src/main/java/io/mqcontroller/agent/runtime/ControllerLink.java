@@ -134,7 +134,9 @@ final class ControllerLink implements AutoCloseable {
                                     + frame.getStatus().getMessage());
                 }
             } else if (frame.getRequestId() != 0) {
-                ControllerCodec.comparisonOrder(frame).ifPresent(replica::compareLog);
+                if (frame.getHeartbeat().hasLogOrder()) {
+                    replica.compareLog(frame.getHeartbeat().getLogOrder());
+                }
                 if (frame.hasHeartbeat()) {
                     trustedRanges.accept(frame.getHeartbeat().getTrustedRangesList());
                     truncations.ifPresent(

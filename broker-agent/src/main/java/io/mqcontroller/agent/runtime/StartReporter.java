@@ -2,11 +2,11 @@ package io.mqcontroller.agent.runtime;
 
 import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.reports.Work;
-import io.mqcontroller.agent.core.reports.WorkProgress;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StartingBroker;
+import io.mqcontroller.proto.controller.WorkProgress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -48,8 +48,8 @@ public final class StartReporter implements Consumer<List<WorkProgress>> {
     @Override
     public void accept(List<WorkProgress> steps) {
         long startedMs = steps.stream()
-                .filter(step -> step.work() == Work.START)
-                .mapToLong(WorkProgress::elapsedMs)
+                .filter(step -> step.getCode().equals(Work.START.name()))
+                .mapToLong(WorkProgress::getElapsedMs)
                 .findFirst()
                 .orElse(0);
         if (startedMs > 0 && startedMs < dueAfterMs) {
@@ -61,7 +61,7 @@ public final class StartReporter implements Consumer<List<WorkProgress>> {
             dueAfterMs = startedMs + PERIOD_MS;
             ClientFrame frame = ClientFrame.newBuilder()
                     .setRequestId(REQUEST_ID)
-                    .setStarting(broker.toBuilder().addAllWork(ControllerCodec.messages(steps)))
+                    .setStarting(broker.toBuilder().addAllWork(steps))
                     .build();
             controllers.now().forEach(controller -> open.add(new Report(controller, frame)));
             open.forEach(report -> report.connection.open());

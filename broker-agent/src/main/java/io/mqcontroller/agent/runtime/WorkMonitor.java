@@ -3,9 +3,9 @@ package io.mqcontroller.agent.runtime;
 import io.mqcontroller.agent.core.replica.AgentListener;
 import io.mqcontroller.agent.core.reports.Work;
 import io.mqcontroller.agent.core.reports.WorkEstimate;
-import io.mqcontroller.agent.core.reports.WorkProgress;
 import io.mqcontroller.agent.jobs.Job;
 import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.proto.controller.WorkProgress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,6 +54,18 @@ public final class WorkMonitor {
         progress = List.copyOf(found);
     }
 
+    static String describe(WorkProgress step) {
+        long total = step.getTotal();
+        if (total == 0) {
+            return step.getActivity() + " since " + step.getElapsedMs() / 1_000 + " s";
+        }
+        String amount = step.getUnit().equals("bytes") ? (total >> 20) + " MiB" : total + " " + step.getUnit();
+        String outlook =
+                step.hasRemainingMs() ? ", about " + Math.ceilDiv(step.getRemainingMs(), 1_000) + " s remain" : "";
+        return step.getActivity() + ": " + step.getDone() * 100 / total + "% of " + amount
+                + (step.getStalled() ? ", without progress" : outlook);
+    }
+
     private final class Step {
         private final Work work;
         private final LongSupplier remaining;
@@ -70,9 +82,9 @@ public final class WorkMonitor {
         Optional<WorkProgress> sample(long nowMs) {
             Optional<WorkProgress> now = estimate.sample(nowMs, remaining.getAsLong());
             if (now.isPresent()) {
-                elapsedMs = now.get().elapsedMs();
+                elapsedMs = now.get().getElapsedMs();
                 if (elapsedMs >= nextLineMs) {
-                    log.info("the broker is " + now.get().describe());
+                    log.info("the broker is " + describe(now.get()));
                     nextLineMs = elapsedMs + Math.min(MAX_LINE_PAUSE_MS, Math.max(FIRST_LINE_MS, elapsedMs / 2));
                 }
             } else if (nextLineMs > FIRST_LINE_MS) {

@@ -1,11 +1,11 @@
 package io.mqcontroller.agent.truncated;
 
 import io.mqcontroller.agent.core.replica.AgentListener;
-import io.mqcontroller.agent.core.replica.Durability;
 import io.mqcontroller.agent.jobs.Job;
 import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.jobs.TaskQueue;
 import io.mqcontroller.agent.runtime.TruncationHandler;
+import io.mqcontroller.proto.controller.DurabilitySettings;
 import io.mqcontroller.proto.controller.TruncationAction;
 import io.mqcontroller.proto.controller.TruncationReport;
 import io.mqcontroller.proto.controller.TruncationRequest;
@@ -50,7 +50,7 @@ public final class TruncationService implements TruncationHandler, AutoCloseable
             ResendTarget master,
             IntToLongFunction delayMsOfLevel,
             IntSupplier alignedEpoch,
-            Supplier<Durability> settings,
+            Supplier<DurabilitySettings> settings,
             Function<TruncationRequest, TruncationResponse> rebuild,
             AgentListener log) {}
 
@@ -84,7 +84,7 @@ public final class TruncationService implements TruncationHandler, AutoCloseable
     public void handle(TruncationRequest request, Consumer<TruncationResponse> respond) {
         if (request.getAction() != TruncationAction.TRUNCATION_ACTION_LIST
                 && !request.getCallerAuthenticated()
-                && host.settings().get().aclEnabled()) {
+                && host.settings().get().getAclEnabled()) {
             respond.accept(
                     error("this broker enforces ACLs, so only an authenticated administrator may access its messages;"
                             + " enable authentication on the controllers, and give mqctl credentials"));
@@ -122,7 +122,7 @@ public final class TruncationService implements TruncationHandler, AutoCloseable
             // Before the directories are listed: a tail is saved before replication under a new epoch begins.
             int epoch = host.alignedEpoch().getAsInt();
             count(epoch);
-            if (epoch > 0 && host.settings().get().resendTruncated()) {
+            if (epoch > 0 && host.settings().get().getResendTruncated()) {
                 automatic.step(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
             }
         } catch (InterruptedException e) {

@@ -10,7 +10,7 @@ import io.mqcontroller.agent.clients.fencing.WriteAnswers;
 import io.mqcontroller.agent.clients.requests.ForwardedRequests;
 import io.mqcontroller.agent.clients.requests.RequestCodes;
 import io.mqcontroller.agent.core.ProducerTimeouts;
-import io.mqcontroller.agent.core.reports.SendTally;
+import io.mqcontroller.agent.health.Counts;
 import java.util.List;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -63,8 +63,7 @@ class UnconfirmedSendsTest extends RoutingFixture {
         store(send(), ResponseCode.FLUSH_SLAVE_TIMEOUT);
         store(send(), ResponseCode.FLUSH_SLAVE_TIMEOUT);
 
-        assertEquals(
-                new SendTally(0, 1, 0, 0, 0), forwarding.admission().sends().total());
+        assertEquals(Counts.sends(0, 1, 0, 0, 0), forwarding.admission().sends().total());
     }
 
     @Test
@@ -83,7 +82,6 @@ class UnconfirmedSendsTest extends RoutingFixture {
         }
 
         assertTrue(forwarded.isEmpty());
-        assertEquals(
-                new SendTally(0, 2, 0, 0, 0), forwarding.admission().sends().total());
+        assertEquals(Counts.sends(0, 2, 0, 0, 0), forwarding.admission().sends().total());
     }
 }

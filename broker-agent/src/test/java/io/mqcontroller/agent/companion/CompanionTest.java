@@ -6,7 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.replica.AgentListener;
+import io.mqcontroller.agent.runtime.Clock;
+import io.mqcontroller.agent.runtime.FakeController;
 import io.mqcontroller.agent.runtime.PrintingListener;
+import io.mqcontroller.proto.controller.BrokerEnd;
+import io.mqcontroller.proto.controller.BrokerEndedRequest;
+import io.mqcontroller.proto.controller.ClientFrame.KindCase;
+import io.mqcontroller.proto.controller.CompanionState;
 import java.io.BufferedReader;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -25,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -125,6 +132,100 @@ class CompanionTest {
     }
 
     @Test
+    @Tag("nightly")
+    void aCompanionIsReadyFromTheLeadersResponseUntilItsExit() throws Exception {
+        try (FakeController controller = new FakeController()) {
+            AtomicReference<LastWill> will = new AtomicReference<>(underEpoch(0, 0));
+            try (Companion companion = withWill(CompanionMain.class, will)) {
+                assertEquals(CompanionState.COMPANION_STARTING, companion.state());
+                companion.start();
+                await("it has warmed up")
+                        .atMost(60, TimeUnit.SECONDS)
+                        .until(() -> companion.tunnelTo(NAME_SERVER).isPresent());
+                assertEquals(CompanionState.COMPANION_STARTING, companion.state(), "it has reached no controller");
+
+                will.set(underEpoch(0, 0, controller.address()));
+                awaitState(companion, CompanionState.COMPANION_READY);
+
+                ProcessHandle.of(Long.parseLong(Files.readString(processFile).strip()))
+                        .orElseThrow()
+                        .destroyForcibly();
+                awaitState(companion, CompanionState.COMPANION_DOWN);
+            }
+        }
+    }
+
+    @Test
+    void aCompanionThatStopsConfirmingIsSilent() {
+        try (Companion companion = withWill(HungSinceLong.class, new AtomicReference<>(ofMaster(0)))) {
+            companion.start();
+            awaitState(companion, CompanionState.COMPANION_SILENT);
+        }
+    }
+
+    /** Stands in for a companion whose last confirmation has just expired. */
+    static final class HungSinceLong {
+        private HungSinceLong() {}
+
+        public static void main(String[] args) throws IOException {
+            Pulse.open(Path.of(args[1])).confirmReady(Clock.monotonicMs() - ControllerKeepAlive.READY_MS);
+            LastWill.awaitLast(new DataInputStream(System.in), _ -> {});
+        }
+    }
+
+    private static void awaitState(Companion companion, CompanionState state) {
+        await().atMost(60, TimeUnit.SECONDS).until(companion::state, state::equals);
+    }
+
+    private Companion withWill(Class<?> main, AtomicReference<LastWill> will) {
+        return new Companion(
+                main.getName(),
+                CLASS_PATH,
+                processFile,
+                folder.resolve("companion.log"),
+                () -> Optional.of(will.get().masterEpoch()),
+                _ -> will.get(),
+                () -> {},
+                () -> {},
+                new PrintingListener());
+    }
+
+    @Test
+    @Tag("nightly")
+    void theExitOfASlaveIsReportedWithoutAnEpoch() throws Exception {
+        try (FakeController controller = new FakeController()) {
+            controller.record(2, 5, List.of(1L, 2L));
+            Process process = startWithoutBroker();
+            try {
+                try (DataOutputStream pipe = new DataOutputStream(process.getOutputStream())) {
+                    underEpoch(0, 0, controller.address()).write(pipe);
+                }
+                assertTrue(process.waitFor(60, TimeUnit.SECONDS), "it has no clients to forward");
+            } finally {
+                process.destroyForcibly().waitFor();
+            }
+            BrokerEndedRequest report =
+                    controller.requests(KindCase.BROKER_ENDED).getFirst().getBrokerEnded();
+            assertEquals(1, report.getBrokerId());
+            assertEquals(0, report.getMasterEpoch());
+            assertEquals(BrokerEnd.BROKER_EXITED, report.getObserved());
+        }
+    }
+
+    /** Starts the companion's process. The test plays the broker's end of the pipe. */
+    private Process startWithoutBroker() throws IOException {
+        return new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        CLASS_PATH,
+                        CompanionMain.class.getName(),
+                        processFile.toString(),
+                        Pulse.newFile().toString())
+                .redirectErrorStream(true)
+                .start();
+    }
+
+    @Test
     void anotherProcessWithItsNumberIsLeftAlone() throws Exception {
         Files.writeString(processFile, ProcessHandle.current().pid() + "\n");
 
@@ -197,15 +298,7 @@ class CompanionTest {
     void clientsArePassedOnAlsoIfThePortIsClosedAfterThePipe() throws Exception {
         Files.createFile(processFile);
         ServerSocket ofBroker = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        CLASS_PATH,
-                        CompanionMain.class.getName(),
-                        processFile.toString(),
-                        Pulse.newFile().toString())
-                .redirectErrorStream(true)
-                .start();
+        Process process = startWithoutBroker();
         try (BufferedReader said = process.inputReader()) {
             try (DataOutputStream pipe = new DataOutputStream(process.getOutputStream())) {
                 ofMaster(ofBroker.getLocalPort()).write(pipe);

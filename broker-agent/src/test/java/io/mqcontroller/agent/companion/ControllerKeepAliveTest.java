@@ -5,10 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.mqcontroller.agent.runtime.ControllerAccess;
 import io.mqcontroller.agent.runtime.FakeController;
+import io.mqcontroller.proto.controller.BrokerEnd;
 import io.mqcontroller.proto.controller.ClientFrame.KindCase;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.awaitility.Awaitility;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,11 +26,12 @@ class ControllerKeepAliveTest {
             controller.record(1, 1, List.of(1L, 2L));
             LastWill will = CompanionTest.underEpoch(masterEpoch, 0, controller.address());
             List<String> said = new CopyOnWriteArrayList<>();
+            CountDownLatch ready = new CountDownLatch(1);
 
-            Thread keepAlive = new Thread(new ControllerKeepAlive(() -> will, links, said::add));
+            Thread keepAlive = new Thread(new ControllerKeepAlive(() -> will, links, ready::countDown, said::add));
             keepAlive.start();
             try {
-                Awaitility.await("the controller has responded").forever().until(() -> !said.isEmpty());
+                ready.await();
             } finally {
                 keepAlive.interrupt();
                 keepAlive.join();
@@ -49,7 +51,7 @@ class ControllerKeepAliveTest {
     private static void reportUntilAnswered(LastWill will, ControllerLinks links) throws InterruptedException {
         try (EndReport report = new EndReport(will, links)) {
             while (!report.isAnswered()) {
-                report.send(0);
+                report.send(BrokerEnd.BROKER_EXITED, 0);
                 report.awaitChange(20);
             }
         }

@@ -9,6 +9,7 @@ import io.mqcontroller.agent.companion.LastWill.Port;
 import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.ControllerAccess;
 import io.mqcontroller.agent.runtime.FakeController;
+import io.mqcontroller.proto.controller.BrokerEnd;
 import io.mqcontroller.proto.controller.BrokerEndedRequest;
 import io.mqcontroller.proto.controller.ClientFrame.KindCase;
 import java.io.IOException;
@@ -92,6 +93,7 @@ class StandstillWatchTest {
                 controller.requests(KindCase.BROKER_ENDED).get(0).getBrokerEnded();
         assertEquals(1, told.getBrokerId());
         assertEquals(EPOCH, told.getMasterEpoch());
+        assertEquals(BrokerEnd.BROKER_HUNG, told.getObserved());
         assertTrue(broker.isAlive(), "it was killed before there was another master");
 
         controller.record(2, EPOCH + 1, List.of(1L, 2L));

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mqcontroller.agent.runtime.FakeController;
+import io.mqcontroller.proto.controller.BrokerEnd;
 import io.mqcontroller.proto.controller.ClientFrame.KindCase;
 import java.io.DataOutputStream;
 import java.net.InetAddress;
@@ -60,6 +61,13 @@ class WarmCompanionTest {
                 controller.record(2, 2, List.of(2L));
             }
             patiently().until(() -> !controller.requests(KindCase.BROKER_ENDED).isEmpty());
+            assertEquals(
+                    BrokerEnd.BROKER_EXITED,
+                    controller
+                            .requests(KindCase.BROKER_ENDED)
+                            .getFirst()
+                            .getBrokerEnded()
+                            .getObserved());
 
             try (Socket client =
                     patiently().ignoreExceptions().until(() -> new Socket(LOOPBACK, port), Socket::isConnected)) {

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.AgentKeys;
-import io.mqcontroller.agent.core.replica.Durability;
 import io.mqcontroller.agent.runtime.AgentConfig;
+import io.mqcontroller.proto.controller.DurabilitySettings;
 import io.mqcontroller.shared.broker.RewrittenFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -146,14 +146,14 @@ class DurableDefaultsTest {
         return BrokerSettings.read(BrokerArguments.parse("-c", file.toString()));
     }
 
-    private static Durability durability(BrokerSettings settings) {
+    private static DurabilitySettings durability(BrokerSettings settings) {
         return settings.durability(AgentConfig.withoutHost(settings.properties()));
     }
 
     private static void assertDurable(boolean expected, BrokerSettings settings) {
-        Durability effective = durability(settings);
+        DurabilitySettings effective = durability(settings);
         assertEquals(
                 List.of(expected, expected, expected),
-                List.of(effective.allAck(), effective.syncFlush(), !effective.cleanForcibly()));
+                List.of(effective.getAllAck(), effective.getSyncFlush(), !effective.getCleanForcibly()));
     }
 }

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.compat.ServiceInternals;
-import io.mqcontroller.agent.core.reports.HealthReport.Dropped;
-import io.mqcontroller.agent.core.reports.OverdueAges;
 import io.mqcontroller.agent.replication.StoreReplica;
 import io.mqcontroller.agent.services.BrokerScenario;
+import io.mqcontroller.proto.controller.DroppedMessages;
+import io.mqcontroller.proto.controller.OverdueAges;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.nio.ByteBuffer;
 import java.util.Map;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 @NullMarked
 @Tag("stores")
 class DeliveriesTest extends BrokerScenario {
-    private static final OverdueAges NONE = new OverdueAges(0, 0, 0, 0);
+    private static final OverdueAges NONE = ages(0, 0, 0, 0);
     private static final String DELAYED = TopicValidator.RMQ_SYS_SCHEDULE_TOPIC;
     private static final String HALVES = TransactionalMessageUtil.buildHalfTopic();
     private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
@@ -69,11 +69,11 @@ class DeliveriesTest extends BrokerScenario {
             putTimed(dueMs);
             assertEquals(NONE, agesAt(dueMs - 60_000));
             assertEquals(NONE, agesAt(dueMs));
-            assertEquals(new OverdueAges(40_000, 0, 0, 0), agesAt(dueMs + 40_000));
+            assertEquals(ages(40_000, 0, 0, 0), agesAt(dueMs + 40_000));
 
             ServiceInternals.setPosition(timer, 2);
             timer.getTimerWheel().putSlot(dueMs, 0, 0, 1, 0);
-            assertEquals(new OverdueAges(40_000, 0, 0, 0), agesAt(dueMs + 41_000));
+            assertEquals(ages(40_000, 0, 0, 0), agesAt(dueMs + 41_000));
 
             timer.getTimerCheckpoint().setLastReadTimeMs(dueMs + 1_000);
             timer.syncLastReadTimeMs();
@@ -91,16 +91,16 @@ class DeliveriesTest extends BrokerScenario {
         deliveries.scan(false, promotedMs);
 
         assertEquals(NONE, agesAt(promotedMs + 60_000));
-        assertEquals(40_000, agesAt(promotedMs + 100_000).timedMs());
+        assertEquals(40_000, agesAt(promotedMs + 100_000).getTimedMs());
     }
 
     @Test
     void aDelayedMessageIsOverdueUntilItsLevelHasPassedIt() {
         long dueMs = putDelayed().getStoreTimestamp() + 1_000;
         assertEquals(NONE, agesAt(dueMs));
-        assertFalse(agesAt(dueMs + 29_999).isProblem());
-        assertEquals(new OverdueAges(0, 30_000, 0, 0), agesAt(dueMs + 30_000));
-        assertTrue(agesAt(dueMs + 30_000).isProblem());
+        assertFalse(isProblemAt(dueMs + 29_999));
+        assertEquals(ages(0, 30_000, 0, 0), agesAt(dueMs + 30_000));
+        assertTrue(isProblemAt(dueMs + 30_000));
 
         moveLevelTo(1);
         assertEquals(NONE, agesAt(dueMs + HOUR_MS));
@@ -110,10 +110,10 @@ class DeliveriesTest extends BrokerScenario {
     @Test
     void aSlaveReportsNoAges() {
         long laterMs = putDelayed().getStoreTimestamp() + HOUR_MS;
-        assertTrue(agesAt(laterMs).isProblem());
+        assertTrue(isProblemAt(laterMs));
 
         deliveries.scan(false, laterMs);
-        assertEquals(Optional.empty(), deliveries.sample(0, 0).overdue());
+        assertFalse(deliveries.sample(0, 0).hasOverdue());
     }
 
     @Test
@@ -189,7 +189,7 @@ class DeliveriesTest extends BrokerScenario {
         assertEquals(NONE, agesAt(laterMs));
 
         long dueMs = putCheckpoint();
-        assertEquals(new OverdueAges(0, 0, 40_000, 0), agesAt(dueMs + 40_000));
+        assertEquals(ages(0, 0, 40_000, 0), agesAt(dueMs + 40_000));
 
         broker.getConsumerOffsetManager().commitOffset("test", PopAckConstants.REVIVE_GROUP, revivals, 0, 1);
         assertEquals(NONE, agesAt(laterMs));
@@ -201,7 +201,7 @@ class DeliveriesTest extends BrokerScenario {
         long earlierMs = putCheckpoint() - HOUR_MS;
 
         assertEquals(NONE, agesAt(earlierMs));
-        assertEquals(new OverdueAges(0, 39_000, 40_000, 0), agesAt(earlierMs + 40_000));
+        assertEquals(ages(0, 39_000, 40_000, 0), agesAt(earlierMs + 40_000));
     }
 
     @Test
@@ -240,7 +240,7 @@ class DeliveriesTest extends BrokerScenario {
                 + broker.getBrokerConfig().getTransactionTimeOut()
                 + broker.getBrokerConfig().getTransactionCheckInterval();
         assertEquals(NONE, agesAt(dueMs));
-        assertEquals(new OverdueAges(0, 0, 0, 40_000), agesAt(dueMs + 40_000));
+        assertEquals(ages(0, 0, 0, 40_000), agesAt(dueMs + 40_000));
 
         moveCheckTo(3);
         assertEquals(NONE, agesAt(dueMs + HOUR_MS));
@@ -280,7 +280,7 @@ class DeliveriesTest extends BrokerScenario {
         put(TopicValidator.RMQ_SYS_TRANS_CHECK_MAX_TIME_TOPIC, "m", Map.of("PGROUP", "shop"));
         agesAt(nowMs);
         assertEquals(1, dropped());
-        assertTrue(deliveries.drops().recent().orElseThrow().last().contains("producer group shop"));
+        assertTrue(deliveries.drops().recent().orElseThrow().getLast().contains("producer group shop"));
     }
 
     @Test
@@ -291,7 +291,7 @@ class DeliveriesTest extends BrokerScenario {
         nowMs.addAndGet(HOUR_MS - 1);
         drops.add("second");
         nowMs.addAndGet(HOUR_MS - 1);
-        assertEquals(Optional.of(2L), drops.recent().map(Dropped::count));
+        assertEquals(Optional.of(2L), drops.recent().map(DroppedMessages::getCount));
 
         nowMs.incrementAndGet();
         assertEquals(Optional.empty(), drops.recent());
@@ -304,26 +304,41 @@ class DeliveriesTest extends BrokerScenario {
         drops.addUnconsumed(Map.of("a", 5L, "b", 7L, "c", 1L), "first");
         drops.addUnconsumed(Map.of("a", 5L, "d", 2L), "again");
         drops.add("another kind");
-        assertEquals(21, drops.recent().orElseThrow().count());
+        assertEquals(21, drops.recent().orElseThrow().getCount());
         assertEquals(
                 "10 unconsumed messages of the consumer group a, 7 unconsumed messages of the consumer group b,"
                         + " 2 unconsumed messages of the consumer group d, and more of others, deleted again",
-                drops.recent().orElseThrow().unconsumed());
+                drops.recent().orElseThrow().getUnconsumed());
 
         nowMs.addAndGet(HOUR_MS);
         drops.addUnconsumed(Map.of("b", 1L), "later");
         assertEquals(
                 "1 unconsumed message of the consumer group b, deleted later",
-                drops.recent().orElseThrow().last());
+                drops.recent().orElseThrow().getLast());
     }
 
     private OverdueAges agesAt(long wallMs) {
         deliveries.scan(true, wallMs);
-        return deliveries.sample(0, 0).overdue().orElseThrow();
+        assertTrue(deliveries.sample(0, 0).hasOverdue());
+        return deliveries.sample(0, 0).getOverdue();
+    }
+
+    private boolean isProblemAt(long wallMs) {
+        deliveries.scan(true, wallMs);
+        return deliveries.sample(0, 0).getDeliveriesOverdue();
+    }
+
+    private static OverdueAges ages(long timedMs, long delayedMs, long poppedMs, long transactionalMs) {
+        return OverdueAges.newBuilder()
+                .setTimedMs(timedMs)
+                .setDelayedMs(delayedMs)
+                .setPoppedMs(poppedMs)
+                .setTransactionalMs(transactionalMs)
+                .build();
     }
 
     private long dropped() {
-        return deliveries.sample(0, 0).dropped().map(Dropped::count).orElse(0L);
+        return deliveries.sample(0, 0).getDropped().getCount();
     }
 
     private TimerMessageStore loadTimer() throws Exception {

@@ -2,7 +2,6 @@ package io.mqcontroller.agent.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mqcontroller.agent.core.reports.SendTally;
 import io.netty.channel.embedded.EmbeddedChannel;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -55,7 +54,7 @@ class PullCounterTest {
         serve(ResponseCode.NO_PERMISSION, "the broker[a] pulling message is forbidden");
         respond(pull(), ResponseCode.SYSTEM_ERROR, "the response to another kind of request");
 
-        assertEquals(new SendTally(3, 0, 2, 0, 4), pulls.total());
+        assertEquals(Counts.sends(3, 0, 2, 0, 4), pulls.total());
         assertEquals("the broker[a] pulling message is forbidden", pulls.lastFailure());
     }
 
@@ -65,6 +64,6 @@ class PullCounterTest {
         arrive(request);
         respond(request, ResponseCode.SYSTEM_BUSY, "[OVERLOAD]");
 
-        assertEquals(1, pulls.total().rejected());
+        assertEquals(1, pulls.total().getRejected());
     }
 }

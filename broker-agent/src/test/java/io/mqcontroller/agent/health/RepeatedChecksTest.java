@@ -2,7 +2,7 @@ package io.mqcontroller.agent.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mqcontroller.agent.core.reports.CheckFailure;
+import io.mqcontroller.proto.controller.FailedAddress;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +12,11 @@ import org.junit.jupiter.api.Test;
 
 @NullMarked
 class RepeatedChecksTest {
-    private Optional<CheckFailure> result = Optional.of(new CheckFailure(2, "a", "refused"));
+    private Optional<FailedAddress> result = Optional.of(FailedAddress.newBuilder()
+            .setBrokerId(2)
+            .setAddress("a")
+            .setReason("refused")
+            .build());
     private final RepeatedChecks<String> checks =
             new RepeatedChecks<>(target -> CompletableFuture.completedFuture(result));
 

@@ -2,9 +2,9 @@ package io.mqcontroller.agent.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mqcontroller.agent.core.replica.Durability;
 import io.mqcontroller.agent.runtime.PrintingListener;
 import io.mqcontroller.agent.truncated.TruncationService;
+import io.mqcontroller.proto.controller.DurabilitySettings;
 import io.mqcontroller.proto.controller.TruncationSummary;
 import io.mqcontroller.shared.broker.StoreFiles;
 import java.nio.file.Files;
@@ -113,7 +113,7 @@ class ExpiredEpochTest extends StoreScenario {
         old.follow(master, 6);
         old.awaitAllOf(master);
         old.assertSameAs(master);
-        Durability settings = new Durability(false, false, 1, 1, true, 72, false, false, List.of(), List.of());
+        DurabilitySettings settings = DurabilitySettings.getDefaultInstance();
         try (TruncationService service = new TruncationService(new TruncationService.Host(
                 folder.resolve("1/cut-off"),
                 null,

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.mqcontroller.agent.log.SavedRanges;
 import io.mqcontroller.agent.services.ServicePositions;
 import io.mqcontroller.agent.services.progress.Pending;
+import io.mqcontroller.proto.controller.HeldFiles;
 import java.lang.reflect.Field;
 import java.time.Instant;
 import java.util.List;
@@ -38,12 +39,12 @@ class RetentionHoldTest extends RetentionScenario {
                 TimerMessageStore.TIMER_TOPIC,
                 Map.of("TIMER_OUT_MS", Long.toString(dueMs), "REAL_TOPIC", "t", "REAL_QID", "0"));
         HeldFiles held = retention.heldFiles().orElseThrow();
-        assertEquals("a timed message", held.cause());
-        assertEquals(2 * fileBytes, held.bytes());
+        assertEquals("a timed message", held.getCause());
+        assertEquals(2 * fileBytes, held.getBytes());
         if (scheduled > 0) {
             within("its time is known")
                     .until(() ->
-                            expire() > 0 && retention.heldFiles().orElseThrow().untilWallMs() == dueMs);
+                            expire() > 0 && retention.heldFiles().orElseThrow().getUntilWallMs() == dueMs);
         }
 
         within("the file expires").until(() -> {
@@ -59,7 +60,7 @@ class RetentionHoldTest extends RetentionScenario {
 
         within("the cause is known")
                 .until(() -> expire() > 0
-                        && retention.heldFiles().orElseThrow().cause().equals("a message of delay level 1"));
+                        && retention.heldFiles().orElseThrow().getCause().equals("a message of delay level 1"));
         broker.getScheduleMessageService().getOffsetTable().put(1, 1L);
         within("the file expires").until(() -> expire() == 3 * fileBytes);
         assertEquals(Optional.empty(), retention.heldFiles());

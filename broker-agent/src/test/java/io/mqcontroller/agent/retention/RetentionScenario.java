@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.agent.replication.StoreReplica;
 import io.mqcontroller.agent.services.BrokerScenario;
 import io.mqcontroller.agent.services.ServicePositions;
+import io.mqcontroller.proto.controller.HeldFiles;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -116,7 +117,7 @@ abstract class RetentionScenario extends BrokerScenario implements Retention.Rep
     }
 
     String heldFor() {
-        return retention.heldFiles().map(HeldFiles::cause).orElse("");
+        return retention.heldFiles().map(HeldFiles::getCause).orElse("");
     }
 
     /** Writes until the log has so many full files, and lets them expire. */

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.replication.StoreReplica;
 import io.mqcontroller.agent.services.pops.PopRecords;
+import io.mqcontroller.proto.controller.HeldFiles;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +47,10 @@ class UnconsumedMessagesTest extends RetentionScenario {
 
         assertEquals(fileBytes, expire());
         assertEquals(
-                new HeldFiles("the consumer group slow, which has not consumed the topic " + TOPIC, 3 * fileBytes, 0),
+                HeldFiles.newBuilder()
+                        .setCause("the consumer group slow, which has not consumed the topic " + TOPIC)
+                        .setBytes(3 * fileBytes)
+                        .build(),
                 retention.heldFiles().orElseThrow());
 
         commit("slow", TOPIC, firstIn(2));

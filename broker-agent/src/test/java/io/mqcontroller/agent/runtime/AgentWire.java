@@ -3,9 +3,9 @@ package io.mqcontroller.agent.runtime;
 import io.mqcontroller.agent.core.ControllerAnswer;
 import io.mqcontroller.agent.core.ControllerRequest;
 import io.mqcontroller.agent.core.GroupView;
-import io.mqcontroller.agent.core.replica.Durability;
 import io.mqcontroller.agent.core.replica.LogExtent;
 import io.mqcontroller.proto.controller.ClientFrame;
+import io.mqcontroller.proto.controller.DurabilitySettings;
 import io.mqcontroller.proto.controller.ServerFrame;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,9 +17,8 @@ public final class AgentWire {
 
     /** Encodes a request of a broker that reports only this about its store. */
     public static ClientFrame frame(
-            AgentConfig config, LogExtent log, Durability durability, ControllerRequest request) {
-        return new ControllerCodec(config, () -> DescribedBroker.plain(DescribedBroker.RELEASE, durability, log))
-                .frame(1, request);
+            AgentConfig config, LogExtent log, DurabilitySettings durability, ControllerRequest request) {
+        return new ControllerCodec(config, () -> DescribedBroker.plain("", durability, log)).frame(1, request);
     }
 
     public static ControllerAnswer answer(ServerFrame frame) {

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.AckRule;
 import io.mqcontroller.agent.core.AgentState;
-import io.mqcontroller.agent.core.BrokerRelease;
 import io.mqcontroller.agent.core.replica.MasterRole;
 import io.mqcontroller.agent.core.replica.SlaveRole;
 import io.mqcontroller.proto.controller.AgentRole;
@@ -130,11 +129,11 @@ class BrokerAgentTest {
 
     @Test
     void heartbeatsTellTheReleaseWithBoundedLength() throws IOException {
-        broker.runs(new BrokerRelease("5.6.0", "x".repeat(100_000)));
+        broker.warnsOfItsRelease("x".repeat(100_000));
         startAgent(controller.address());
         awaitWritable();
         awaitThat(() -> !controller.heartbeats().isEmpty());
-        assertEquals("5.6.0", controller.heartbeats().get(0).getStatus().getBrokerVersion());
+        assertEquals("5.5.1", controller.heartbeats().get(0).getStatus().getBrokerVersion());
         assertEquals("x".repeat(255), controller.heartbeats().get(0).getStatus().getBrokerVersionWarning());
     }
 

@@ -13,9 +13,8 @@ import io.mqcontroller.agent.core.HandOverReport;
 import io.mqcontroller.agent.core.ReplicaViews;
 import io.mqcontroller.agent.core.SyncStateSet;
 import io.mqcontroller.agent.core.Unfitness;
-import io.mqcontroller.agent.core.reports.ComparisonOrder;
-import io.mqcontroller.agent.core.reports.LogComparison;
 import io.mqcontroller.proto.controller.ClientFrame;
+import io.mqcontroller.proto.controller.LogState;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.proto.controller.TruncationReport;
@@ -74,7 +73,7 @@ class ControllerMessagesGoldenTest {
     }
 
     private void add(String name, ControllerRequest request) {
-        facts.addMessage(name, codec("", LogComparison.State.ALONE).frame(7, request));
+        facts.addMessage(name, codec("", LogState.LOG_ALONE).frame(7, request));
     }
 
     @Test
@@ -90,20 +89,20 @@ class ControllerMessagesGoldenTest {
         for (ControllerRequest.Role role : ControllerRequest.Role.values()) {
             facts.add(
                     "role " + role,
-                    heartbeat("", role, AckRule.WEAKER, LogComparison.State.ALONE)
+                    heartbeat("", role, AckRule.WEAKER, LogState.LOG_ALONE)
                             .getHeartbeat()
                             .getRoleValue());
         }
         for (AckRule rule : AckRule.values()) {
             facts.add(
                     "ack rule " + rule,
-                    heartbeat("", ControllerRequest.Role.MASTER, rule, LogComparison.State.ALONE)
+                    heartbeat("", ControllerRequest.Role.MASTER, rule, LogState.LOG_ALONE)
                             .getHeartbeat()
                             .getAckRuleValue());
         }
-        for (LogComparison.State log : LogComparison.State.values()) {
+        for (LogState log : List.of(LogState.LOG_ALONE, LogState.LOG_COMPARED, LogState.LOG_DAMAGED)) {
             facts.add(
-                    "log state " + log,
+                    "log state " + log.name().substring("LOG_".length()),
                     heartbeat("", ControllerRequest.Role.MASTER, AckRule.WEAKER, log)
                             .getHeartbeat()
                             .getStatus()
@@ -122,11 +121,10 @@ class ControllerMessagesGoldenTest {
     }
 
     private static ClientFrame heartbeat(String flag) {
-        return heartbeat(flag, ControllerRequest.Role.MASTER, AckRule.ALL_IN_SYNC, LogComparison.State.DAMAGED);
+        return heartbeat(flag, ControllerRequest.Role.MASTER, AckRule.ALL_IN_SYNC, LogState.LOG_DAMAGED);
     }
 
-    private static ClientFrame heartbeat(
-            String flag, ControllerRequest.Role role, AckRule rule, LogComparison.State log) {
+    private static ClientFrame heartbeat(String flag, ControllerRequest.Role role, AckRule rule, LogState log) {
         ControllerRequest.SlaveStatus slave =
                 new ControllerRequest.SlaveStatus(31, 32, 33, flag.equals("connected"), 34);
         return codec(flag, log)
@@ -158,7 +156,7 @@ class ControllerMessagesGoldenTest {
                                 Optional.empty()));
     }
 
-    private static ControllerCodec codec(String flag, LogComparison.State log) {
+    private static ControllerCodec codec(String flag, LogState log) {
         Properties keys = new Properties();
         keys.putAll(Map.of(
                 "controllerAddr",
@@ -188,9 +186,6 @@ class ControllerMessagesGoldenTest {
                 answer("heartbeat {" + GROUP
                         + "lease_ms: 5 ack_rule: WEAKER hand_over { order: 6 to: 7 limit_ms: 8 max_lag_bytes: 9"
                         + " prepare_ms: 10 } }"));
-        assertEquals(
-                Optional.of(new ComparisonOrder(5, 6)),
-                ControllerCodec.comparisonOrder(frame("heartbeat { log_order { order: 5 newest_bytes: 6 } }")));
         assertEquals(
                 new ControllerAnswer.NotDone(ControllerAnswer.Reason.NOT_LEADER, "why", "c:1"),
                 ControllerCodec.answer(

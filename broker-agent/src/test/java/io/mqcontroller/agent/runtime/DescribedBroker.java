@@ -1,13 +1,11 @@
 package io.mqcontroller.agent.runtime;
 
-import io.mqcontroller.agent.core.BrokerRelease;
-import io.mqcontroller.agent.core.replica.Durability;
 import io.mqcontroller.agent.core.replica.LogExtent;
-import io.mqcontroller.agent.core.replica.StoreCondition;
-import io.mqcontroller.agent.core.reports.LogComparison;
-import java.time.Instant;
+import io.mqcontroller.proto.controller.AgentStatus;
+import io.mqcontroller.proto.controller.DurabilitySettings;
+import io.mqcontroller.proto.controller.LogComparison;
+import io.mqcontroller.proto.controller.LogState;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -16,27 +14,17 @@ import org.jspecify.annotations.NullMarked;
 final class DescribedBroker {
     static final List<String> FLAGS =
             List.of("allAck", "syncFlush", "cleanForcibly", "resendTruncated", "aclEnabled", "tailKept");
-    static final BrokerRelease RELEASE = new BrokerRelease("5.5.1", "");
 
     private DescribedBroker() {}
 
     /** Describes a healthy broker that has nothing else to report. */
-    static ReplicaDescription plain(BrokerRelease release, Durability durability, LogExtent log) {
-        return new ReplicaDescription(
-                release,
-                durability,
-                Map.of(),
-                "",
-                Optional.empty(),
-                StoreCondition.HEALTHY,
-                log,
-                true,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                List.of());
+    static ReplicaDescription plain(String releaseWarning, DurabilitySettings durability, LogExtent log) {
+        AgentStatus status = AgentStatus.newBuilder()
+                .setBrokerVersion("5.5.1")
+                .setBrokerVersionWarning(releaseWarning)
+                .setDurability(durability)
+                .build();
+        return new ReplicaDescription(status, log, true, Optional.empty());
     }
 
     /**
@@ -44,32 +32,34 @@ final class DescribedBroker {
      *
      * @param flag the only boolean that is true, if it is one of {@link #FLAGS}
      */
-    static ReplicaDescription with(String flag, LogComparison.State log) {
+    static ReplicaDescription with(String flag, LogState log) {
+        AgentStatus status = AgentStatus.newBuilder()
+                .setBrokerVersion("5.5.1")
+                .setBrokerVersionWarning("a release warning")
+                .setDurability(DurabilitySettings.newBuilder()
+                        .setAllAck(flag.equals("allAck"))
+                        .setSyncFlush(flag.equals("syncFlush"))
+                        .setMinInSyncReplicas(45)
+                        .setInSyncReplicas(46)
+                        .setCleanForcibly(flag.equals("cleanForcibly"))
+                        .setFileReservedHours(47)
+                        .setResendTruncated(flag.equals("resendTruncated"))
+                        .setAclEnabled(flag.equals("aclEnabled"))
+                        .addWarnings("a durability warning"))
+                .setCertificateExpiryMs(44)
+                .setLogComparison(LogComparison.newBuilder()
+                        .setState(log)
+                        .setTotalBytes(51)
+                        .setComparedBytes(52)
+                        .setWholePassMsAgo(53)
+                        .setDifferences(54)
+                        .setRepairedBytes(55)
+                        .setDifferenceMsAgo(56)
+                        .setDamage("the damage")
+                        .setOrder(57))
+                .setCutOff("the saved tail")
+                .build();
         return new ReplicaDescription(
-                new BrokerRelease("5.5.1", "a release warning"),
-                new Durability(
-                        flag.equals("allAck"),
-                        flag.equals("syncFlush"),
-                        45,
-                        46,
-                        flag.equals("cleanForcibly"),
-                        47,
-                        flag.equals("resendTruncated"),
-                        flag.equals("aclEnabled"),
-                        List.of("a durability warning"),
-                        List.of()),
-                Map.of(),
-                "",
-                Optional.of(Instant.ofEpochMilli(44)),
-                StoreCondition.HEALTHY,
-                new LogExtent(41, 42, 43, flag.equals("tailKept")),
-                false,
-                Optional.empty(),
-                Optional.of(
-                        new LogComparison(log, 51, 52, Optional.of(53L), 54, 55, Optional.of(56L), "the damage", 57)),
-                Optional.of("the saved tail"),
-                Optional.empty(),
-                List.of(),
-                List.of());
+                status, new LogExtent(41, 42, 43, flag.equals("tailKept")), false, Optional.empty());
     }
 }

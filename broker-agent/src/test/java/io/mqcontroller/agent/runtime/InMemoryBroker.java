@@ -1,17 +1,16 @@
 package io.mqcontroller.agent.runtime;
 
 import io.mqcontroller.agent.core.AckRule;
-import io.mqcontroller.agent.core.BrokerRelease;
 import io.mqcontroller.agent.core.LostCall;
 import io.mqcontroller.agent.core.SlaveProgress;
 import io.mqcontroller.agent.core.Unfitness;
-import io.mqcontroller.agent.core.replica.Durability;
 import io.mqcontroller.agent.core.replica.LogExtent;
 import io.mqcontroller.agent.core.replica.LogPosition;
 import io.mqcontroller.agent.core.replica.MasterRole;
 import io.mqcontroller.agent.core.replica.SlaveRole;
 import io.mqcontroller.agent.core.replica.StoreCondition;
-import io.mqcontroller.agent.core.reports.ComparisonOrder;
+import io.mqcontroller.proto.controller.DurabilitySettings;
+import io.mqcontroller.proto.controller.LogOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +46,7 @@ final class InMemoryBroker implements BrokerReplica {
     private volatile SortedSet<Long> members = new TreeSet<>();
     private volatile AckRule rule = AckRule.ALL_IN_SYNC;
     private volatile boolean failsToSwitch;
-    private volatile BrokerRelease release = DescribedBroker.RELEASE;
+    private volatile String releaseWarning = "";
 
     InMemoryBroker(WritePermit permit) {
         this.permit = permit;
@@ -75,12 +74,15 @@ final class InMemoryBroker implements BrokerReplica {
 
     @Override
     public ReplicaDescription describe() {
-        return DescribedBroker.plain(release, durability(), new LogExtent(0, 0, 0, true));
+        return DescribedBroker.plain(
+                releaseWarning,
+                DurabilitySettings.newBuilder().setMinInSyncReplicas(1).build(),
+                new LogExtent(0, 0, 0, true));
     }
 
     @Override
-    public Durability durability() {
-        return new Durability(false, false, 1, 1, true, 72, false, false, List.of(), List.of());
+    public int minInSyncReplicas() {
+        return 1;
     }
 
     @Override
@@ -88,8 +90,8 @@ final class InMemoryBroker implements BrokerReplica {
         return StoreCondition.HEALTHY;
     }
 
-    public void runs(BrokerRelease other) {
-        release = other;
+    public void warnsOfItsRelease(String warning) {
+        releaseWarning = warning;
     }
 
     @Override
@@ -165,7 +167,7 @@ final class InMemoryBroker implements BrokerReplica {
     public void findLastWriter(String ownAddress) {}
 
     @Override
-    public void compareLog(ComparisonOrder order) {}
+    public void compareLog(LogOrder order) {}
 
     @Override
     public void keepSends() {

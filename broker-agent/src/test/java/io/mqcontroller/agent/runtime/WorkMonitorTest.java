@@ -6,10 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.replica.AgentListener;
 import io.mqcontroller.agent.core.reports.Work;
-import io.mqcontroller.agent.core.reports.WorkProgress;
+import io.mqcontroller.proto.controller.WorkProgress;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -43,18 +42,20 @@ class WorkMonitorTest implements AgentListener {
         run(100, 100);
 
         WorkProgress progress = monitor.progress().get(0);
-        assertEquals(OptionalLong.of(500_000), progress.remainingMs());
-        assertEquals("copying its master's commit log: 49% of 99600 MiB, about 500 s remain", progress.describe());
+        assertEquals(500_000, progress.getRemainingMs());
+        assertEquals(
+                "copying its master's commit log: 49% of 99600 MiB, about 500 s remain",
+                WorkMonitor.describe(progress));
     }
 
     @Test
     void workThatDoesNotShrinkForAMinuteIsStalled() {
         remaining = 1_000 * MIB;
         run(60, -1);
-        assertFalse(monitor.progress().get(0).stalled());
+        assertFalse(monitor.progress().get(0).getStalled());
         run(1, -1);
-        assertTrue(monitor.progress().get(0).stalled());
-        assertEquals(OptionalLong.empty(), monitor.progress().get(0).remainingMs());
+        assertTrue(monitor.progress().get(0).getStalled());
+        assertFalse(monitor.progress().get(0).hasRemainingMs());
     }
 
     @Test
@@ -64,7 +65,7 @@ class WorkMonitorTest implements AgentListener {
             run(7, -1);
             run(7, 1);
         }
-        assertTrue(monitor.progress().get(0).stalled());
+        assertTrue(monitor.progress().get(0).getStalled());
     }
 
     @Test

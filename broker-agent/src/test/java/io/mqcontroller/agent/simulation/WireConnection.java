@@ -5,7 +5,6 @@ import io.mqcontroller.agent.core.ControllerAnswer;
 import io.mqcontroller.agent.core.ControllerRequest;
 import io.mqcontroller.agent.core.GroupView;
 import io.mqcontroller.agent.core.ReplicaView;
-import io.mqcontroller.agent.core.replica.Durability;
 import io.mqcontroller.agent.core.replica.LogExtent;
 import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.AgentWire;
@@ -19,6 +18,7 @@ import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.proto.controller.ClientFrame;
+import io.mqcontroller.proto.controller.DurabilitySettings;
 import io.mqcontroller.proto.controller.HeartbeatRequest;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.server.messages.AgentAnswers;
@@ -99,19 +99,15 @@ final class WireConnection {
                         beat == null ? "" : simulation.network().zones().getOrDefault(beat.address(), ""),
                         this::config),
                 new LogExtent(log.minOffset(), log.durableOffset(), log.backlogOffset(), log.tailKept()),
-                new Durability(
-                        beat != null && beat.ackRule() == AckRule.ALL_IN_SYNC,
-                        false,
-                        simulation.plan().minimumFollowsTheGroup()
-                                ? sender.minimum()
-                                : simulation.plan().minInSyncReplicas(),
-                        1,
-                        false,
-                        72,
-                        false,
-                        false,
-                        List.of(),
-                        List.of()),
+                DurabilitySettings.newBuilder()
+                        .setAllAck(beat != null && beat.ackRule() == AckRule.ALL_IN_SYNC)
+                        .setMinInSyncReplicas(
+                                simulation.plan().minimumFollowsTheGroup()
+                                        ? sender.minimum()
+                                        : simulation.plan().minInSyncReplicas())
+                        .setInSyncReplicas(1)
+                        .setFileReservedHours(72)
+                        .build(),
                 request);
         if (beat == null) {
             return frame;

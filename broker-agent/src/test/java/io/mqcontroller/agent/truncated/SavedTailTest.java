@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.Unfitness;
-import io.mqcontroller.agent.core.replica.Durability;
 import io.mqcontroller.agent.replication.StoreReplica;
 import io.mqcontroller.agent.replication.StoreScenario;
 import io.mqcontroller.agent.runtime.PrintingListener;
+import io.mqcontroller.proto.controller.DurabilitySettings;
 import io.mqcontroller.proto.controller.TruncationSummary;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -64,7 +64,8 @@ class SavedTailTest extends StoreScenario {
         old.follow(next, 2);
         old.awaitAllOf(next);
         Path saved = folder.resolve("1/cut-off");
-        Durability settings = new Durability(allAck, false, 1, 1, true, 72, false, false, List.of(), List.of());
+        DurabilitySettings settings =
+                DurabilitySettings.newBuilder().setAllAck(allAck).build();
         try (TruncationService service = new TruncationService(new TruncationService.Host(
                 saved, null, level -> 0, old.roles()::alignedEpoch, () -> settings, null, new PrintingListener()))) {
             service.start();

@@ -13,10 +13,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.mqcontroller.agent.core.replica.Durability;
 import io.mqcontroller.agent.log.FakeMaster;
 import io.mqcontroller.agent.log.LogRecord;
 import io.mqcontroller.agent.runtime.PrintingListener;
+import io.mqcontroller.proto.controller.DurabilitySettings;
 import io.mqcontroller.proto.controller.TruncatedMessage;
 import io.mqcontroller.proto.controller.TruncatedTopic;
 import io.mqcontroller.proto.controller.TruncationAck;
@@ -339,7 +339,8 @@ class SavedTailsTest {
     void withAclsOnlyAnAuthenticatedCallerReadsMessagesOrReleasesFiles() throws Exception {
         addMessages(1);
         save(Long.MAX_VALUE);
-        Durability acl = new Durability(false, false, 1, 1, true, 72, false, true, List.of(), List.of());
+        DurabilitySettings acl =
+                DurabilitySettings.newBuilder().setAclEnabled(true).build();
         try (TruncationService service = new TruncationService(new TruncationService.Host(
                 folder, master, level -> 0, () -> 5, () -> acl, null, new PrintingListener()))) {
             service.start();

@@ -5,11 +5,12 @@ import io.mqcontroller.agent.clients.fencing.CallsInFlight;
 import io.mqcontroller.agent.clients.requests.ProxyRequests;
 import io.mqcontroller.agent.clients.requests.RequestCodes;
 import io.mqcontroller.agent.compat.ClientVersion;
-import io.mqcontroller.agent.core.reports.ClientCensus;
 import io.mqcontroller.agent.health.DescriptorGuard;
 import io.mqcontroller.agent.peers.ForwardedConnection;
 import io.mqcontroller.agent.peers.ProxyHeader;
 import io.mqcontroller.agent.runtime.AgentRequest;
+import io.mqcontroller.proto.controller.ConnectedClients;
+import io.mqcontroller.proto.controller.ConnectionCount;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -148,14 +149,16 @@ public final class ClientConnections implements RequestPipeline {
     }
 
     /** Visits every connection. Brokers and tools without TLS count too, because a port that requires it would reject them. */
-    public ClientCensus census() {
-        return new ClientCensus(
-                TlsSystemConfig.tlsMode == TlsMode.ENFORCING,
-                count((channel, usage) -> channel.pipeline().get(NettyRemotingServer.TLS_HANDLER_NAME) == null),
-                count((channel, usage) -> usage.isApplication() && usage.hasFailoverBug()));
+    public ConnectedClients census() {
+        return ConnectedClients.newBuilder()
+                .setTlsRequired(TlsSystemConfig.tlsMode == TlsMode.ENFORCING)
+                .setWithoutTls(
+                        count((channel, usage) -> channel.pipeline().get(NettyRemotingServer.TLS_HANDLER_NAME) == null))
+                .setWithFailoverBug(count((channel, usage) -> usage.isApplication() && usage.hasFailoverBug()))
+                .build();
     }
 
-    private ClientCensus.Connections count(BiPredicate<Channel, Usage> wanted) {
+    private ConnectionCount count(BiPredicate<Channel, Usage> wanted) {
         List<Map.Entry<Channel, Usage>> found = connections.entrySet().stream()
                 // A connection has no TLS handler before its first bytes, and after its close.
                 .filter(entry -> entry.getValue().version().isPresent()
@@ -170,7 +173,10 @@ public final class ClientConnections implements RequestPipeline {
                 .distinct()
                 .limit(MAX_EXAMPLES)
                 .toList();
-        return new ClientCensus.Connections(found.size(), examples);
+        return ConnectionCount.newBuilder()
+                .setCount(found.size())
+                .addAllExamples(examples)
+                .build();
     }
 
     /** A PROXY header can name any text, which must not reach an operator's terminal. */

@@ -1,9 +1,9 @@
 package io.mqcontroller.agent.core.reports;
 
+import io.mqcontroller.proto.controller.WorkProgress;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.jspecify.annotations.NullMarked;
 
 /** Estimates when a step ends, by how fast its remaining work has shrunk in the last minute. That allows for work that arrives meanwhile. */
@@ -49,16 +49,23 @@ public final class WorkEstimate {
     }
 
     private WorkProgress progress(Sample oldest, long nowMs, long remaining) {
+        WorkProgress.Builder progress = WorkProgress.newBuilder()
+                .setCode(work.name())
+                .setActivity(work.activity())
+                .setUnit(work.unit())
+                .setCatchesUp(work.catchesUp())
+                .setElapsedMs(nowMs - beganMs);
         if (work.unit().isEmpty()) {
-            return new WorkProgress(work, 0, 0, nowMs - beganMs, OptionalLong.empty(), false);
+            return progress.build();
         }
         long shrunk = oldest.remaining() - remaining;
-        long windowMs = nowMs - oldest.atMs();
-        OptionalLong remainingMs = shrunk > 0
-                ? OptionalLong.of((long) ((double) remaining / (double) shrunk * (double) windowMs))
-                : OptionalLong.empty();
-        // Not by the speed: a lag that only fluctuates shrinks half of the time.
-        boolean stalled = nowMs - lowest.atMs() >= WINDOW_MS;
-        return new WorkProgress(work, total - remaining, total, nowMs - beganMs, remainingMs, stalled);
+        if (shrunk > 0) {
+            progress.setRemainingMs((long) ((double) remaining / (double) shrunk * (double) (nowMs - oldest.atMs())));
+        }
+        return progress.setDone(total - remaining)
+                .setTotal(total)
+                // Not by the speed: a lag that only fluctuates shrinks half of the time.
+                .setStalled(nowMs - lowest.atMs() >= WINDOW_MS)
+                .build();
     }
 }

@@ -1,5 +1,2 @@
-/**
- * Holds the values that a broker measures and its agent reports to the leader: health, progress of long work, and the comparison of logs.
- * Pure.
- */
+/** Holds the pure parts of what a broker measures: the outcomes of sends, and the estimates for its long steps. */
 package io.mqcontroller.agent.core.reports;

@@ -1,7 +1,6 @@
 package io.mqcontroller.agent.health.decide;
 
-import io.mqcontroller.agent.core.reports.HealthReport;
-import io.mqcontroller.agent.core.reports.SendTally;
+import io.mqcontroller.proto.controller.ReplicaHealth;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,20 +73,12 @@ public final class ConnectionStorms {
     }
 
     /** During a storm, the sends fail, and each recent connection stands for one that its client has abandoned. */
-    public HealthReport.Sends applyTo(HealthReport.Sends counted) {
-        SendTally recent = counted.recent();
-        return storm.map(worst -> new HealthReport.Sends(
-                        counted.total(),
-                        new SendTally(
-                                recent.acknowledged(),
-                                recent.late(),
-                                recent.rejected(),
-                                Math.max(recent.abandoned(), worst.connections()),
-                                recent.invalid()),
-                        true,
-                        "the client at " + worst.host() + " keeps reconnecting: " + worst.connections()
-                                + " new connections in " + worst.seconds()
-                                + " s; its sends time out, so lower its load or give it and the brokers more CPU"))
-                .orElse(counted);
+    public void applyTo(ReplicaHealth.Builder health) {
+        storm.ifPresent(worst -> health.setSendsFail(true)
+                .setSendFailure("the client at " + worst.host() + " keeps reconnecting: " + worst.connections()
+                        + " new connections in " + worst.seconds()
+                        + " s; its sends time out, so lower its load or give it and the brokers more CPU")
+                .getRecentSendsBuilder()
+                .setAbandoned(Math.max(health.getRecentSends().getAbandoned(), worst.connections())));
     }
 }

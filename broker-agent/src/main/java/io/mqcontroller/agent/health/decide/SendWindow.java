@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.health.decide;
 
-import io.mqcontroller.agent.core.reports.HealthReport;
-import io.mqcontroller.agent.core.reports.SendTally;
+import io.mqcontroller.proto.controller.SendCounts;
+import io.mqcontroller.shared.broker.Measurements;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -17,15 +17,16 @@ public final class SendWindow {
     private static final long RECENT_MS = 10_000;
     private static final long KEPT_MS = 30_000;
 
-    private record Sample(long atMs, SendTally before, SendTally after) {
+    /** @param balance by how many the failures since the sample before outnumber the successes */
+    private record Sample(long atMs, SendCounts before, long balance) {
         boolean isBad() {
-            return after.since(before).mostFailed();
+            return balance > 0;
         }
     }
 
     private final boolean endsInSilence;
     private final Deque<Sample> samples = new ArrayDeque<>();
-    private SendTally total = SendTally.NONE;
+    private SendCounts total = SendCounts.getDefaultInstance();
     private int setEpoch;
     private long nowMs;
     private long lastBadMs;
@@ -53,13 +54,13 @@ public final class SendWindow {
     }
 
     /** @param setEpoch a new SyncStateSet may have ended the cause, so the verdict then waits for one more failure */
-    public void observe(SendTally counted, int setEpoch, long nowMs) {
-        Sample sample = new Sample(nowMs, total, counted);
+    public void observe(SendCounts counted, int setEpoch, long nowMs) {
+        Sample sample = new Sample(nowMs, total, balance(counted) - balance(total));
         if (!counted.equals(total)) {
             samples.addLast(sample);
         }
         samples.removeIf(old -> nowMs - old.atMs() > KEPT_MS);
-        boolean succeeded = counted.acknowledged() > total.acknowledged();
+        boolean succeeded = counted.getAcknowledged() > total.getAcknowledged();
         lastGoodMs = succeeded ? nowMs : lastGoodMs;
         if (setEpoch != this.setEpoch) {
             ongoing = false;
@@ -92,25 +93,36 @@ public final class SendWindow {
     private boolean mostFailedFrom(Sample first) {
         int balance = samples.stream()
                 .filter(sample -> sample.atMs() >= first.atMs())
-                .map(sample -> sample.after().since(sample.before()))
-                .mapToInt(sends -> Long.signum(sends.failed() - sends.acknowledged()))
+                .mapToInt(sample -> Long.signum(sample.balance()))
                 .sum();
-        return (first.atMs() >= ongoingSinceMs || balance > 0)
-                && total.since(first.before()).mostFailed();
+        return (first.atMs() >= ongoingSinceMs || balance > 0) && balance(total) > balance(first.before());
     }
 
-    /** @param lastFailure is left out once it is of no interest */
-    public HealthReport.Sends summary(String lastFailure) {
-        SendTally recent = recent();
-        return new HealthReport.Sends(total, recent, failing, failing || recent.failed() > 0 ? lastFailure : "");
+    private static long balance(SendCounts counts) {
+        return Measurements.failed(counts) - counts.getAcknowledged();
+    }
+
+    /** Returns the text, or "" once the failure is of no interest. */
+    public String ifRelevant(String lastFailure) {
+        return failing || Measurements.failed(recent()) > 0 ? lastFailure : "";
     }
 
     /** The sends of the last 10 s. */
-    public SendTally recent() {
+    public SendCounts recent() {
         return samples.stream()
                 .filter(sample -> nowMs - sample.atMs() < RECENT_MS)
                 .findFirst()
-                .map(first -> total.since(first.before()))
-                .orElse(SendTally.NONE);
+                .map(first -> totalSince(first.before()))
+                .orElse(SendCounts.getDefaultInstance());
+    }
+
+    private SendCounts totalSince(SendCounts before) {
+        return SendCounts.newBuilder()
+                .setAcknowledged(total.getAcknowledged() - before.getAcknowledged())
+                .setLate(total.getLate() - before.getLate())
+                .setRejected(total.getRejected() - before.getRejected())
+                .setAbandoned(total.getAbandoned() - before.getAbandoned())
+                .setInvalid(total.getInvalid() - before.getInvalid())
+                .build();
     }
 }

@@ -2,8 +2,6 @@ package io.mqcontroller.agent.log.comparison;
 
 import io.mqcontroller.agent.core.replica.AgentListener;
 import io.mqcontroller.agent.core.replica.SlaveRole;
-import io.mqcontroller.agent.core.reports.ComparisonOrder;
-import io.mqcontroller.agent.core.reports.LogComparison;
 import io.mqcontroller.agent.jobs.Job;
 import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.jobs.Wait;
@@ -15,6 +13,9 @@ import io.mqcontroller.agent.log.comparison.decide.ComparisonPlan;
 import io.mqcontroller.agent.log.comparison.decide.LogCondition;
 import io.mqcontroller.agent.peers.GroupIdentity;
 import io.mqcontroller.agent.peers.Peers;
+import io.mqcontroller.proto.controller.LogComparison;
+import io.mqcontroller.proto.controller.LogOrder;
+import io.mqcontroller.proto.controller.LogState;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -77,7 +78,7 @@ public final class LogComparer implements AutoCloseable {
     private final Job job = new Job(JobKind.COMPARE_LOGS);
     private SlaveRole compared;
     private long joinedMs;
-    private volatile ComparisonOrder order = new ComparisonOrder(0, 0);
+    private volatile LogOrder order = LogOrder.getDefaultInstance();
     private volatile LogComparison report;
 
     /** @param bytesPerSecond that are read in the background */
@@ -110,14 +111,14 @@ public final class LogComparer implements AutoCloseable {
     /** The damage in the log now; empty: none is known. Any thread. */
     public Optional<String> damage() {
         LogComparison now = report;
-        return now.state() == LogComparison.State.DAMAGED
-                ? Optional.of("its log is damaged: " + now.damage())
+        return now.getState() == LogState.LOG_DAMAGED
+                ? Optional.of("its log is damaged: " + now.getDamage())
                 : Optional.empty();
     }
 
     /** Takes an order to compare now. Any thread. */
-    public void order(ComparisonOrder wanted) {
-        if (wanted.number() > order.number()) {
+    public void order(LogOrder wanted) {
+        if (wanted.getOrder() > order.getOrder()) {
             order = wanted;
             job.wake();
         }

@@ -1,7 +1,6 @@
 package io.mqcontroller.agent.truncated.resend;
 
 import io.mqcontroller.agent.clients.fencing.WritesInProgress;
-import io.mqcontroller.agent.core.replica.Durability;
 import io.mqcontroller.agent.core.replica.SlaveRole;
 import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.jobs.JobScope;
@@ -13,6 +12,7 @@ import io.mqcontroller.agent.replication.ConfirmedHaService;
 import io.mqcontroller.agent.role.StoreRoleSwitch;
 import io.mqcontroller.agent.truncated.RebuildRequests;
 import io.mqcontroller.agent.truncated.TruncationService;
+import io.mqcontroller.proto.controller.DurabilitySettings;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
@@ -26,7 +26,7 @@ public final class LossTracking {
     private final ConfirmedHaService replication;
     private final StoreRoleSwitch roles;
     private final WritesInProgress writes;
-    private final Supplier<Durability> settings;
+    private final Supplier<DurabilitySettings> settings;
     private final TruncationService truncations;
 
     public LossTracking(
@@ -36,7 +36,7 @@ public final class LossTracking {
             ConfirmedHaService replication,
             StoreRoleSwitch roles,
             WritesInProgress writes,
-            Supplier<Durability> settings,
+            Supplier<DurabilitySettings> settings,
             RebuildRequests rebuilds) {
         this.broker = broker;
         this.replication = replication;
@@ -80,7 +80,7 @@ public final class LossTracking {
         replication
                 .ackWatermark()
                 .update(
-                        settings.get().allAck(),
+                        settings.get().getAllAck(),
                         confirmedOffset(),
                         broker.getMessageStore().getMaxPhyOffset());
     }
@@ -92,7 +92,7 @@ public final class LossTracking {
             return writes.mayBegin() ? committed : 0;
         }
         // With SYNC_FLUSH an acknowledgement also waits for the master's disk, which the confirm offset does not show.
-        return roles.alignedEpoch() > 0 && !settings.get().syncFlush()
+        return roles.alignedEpoch() > 0 && !settings.get().getSyncFlush()
                 ? broker.getMessageStore().getConfirmOffset()
                 : 0;
     }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.clients.admission.RoutingFixture;
-import io.mqcontroller.agent.core.reports.ClientCensus;
+import io.mqcontroller.proto.controller.ConnectionCount;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.nio.charset.StandardCharsets;
@@ -80,14 +80,17 @@ class ClientConnectionsTest {
         connect("10.0.0.3", LanguageCode.JAVA, 407);
         connect("10.0.0.3", LanguageCode.JAVA, 407);
         assertEquals(
-                new ClientCensus.Connections(2, List.of("10.0.0.3 (Java 4.9.7)")),
-                connections.census().withoutTls());
+                ConnectionCount.newBuilder()
+                        .setCount(2)
+                        .addExamples("10.0.0.3 (Java 4.9.7)")
+                        .build(),
+                connections.census().getWithoutTls());
 
         for (int host = 0; host < 10; host++) {
             connect("10.0.1." + host, LanguageCode.GO, 317);
         }
-        assertEquals(12, connections.census().withoutTls().count());
-        assertEquals(5, connections.census().withoutTls().examples().size());
+        assertEquals(12, connections.census().getWithoutTls().getCount());
+        assertEquals(5, connections.census().getWithoutTls().getExamplesList().size());
     }
 
     @ParameterizedTest
@@ -102,13 +105,13 @@ class ClientConnectionsTest {
     })
     void theCensusKnowsTheVersionsWithAFailoverBug(LanguageCode language, int version, int affected, String text) {
         EmbeddedChannel client = connect("no address", language, version);
-        assertEquals(affected, connections.census().withFailoverBug().count());
+        assertEquals(affected, connections.census().getWithFailoverBug().getCount());
         assertEquals(
                 List.of("unknown host (" + text + ")"),
-                connections.census().withoutTls().examples());
+                connections.census().getWithoutTls().getExamplesList());
 
         connections.execute(client.pipeline().firstContext(), RemotingCommand.createRequestCommand(OF_AGENT, null));
-        assertEquals(0, connections.census().withFailoverBug().count(), "another broker");
+        assertEquals(0, connections.census().getWithFailoverBug().getCount(), "another broker");
     }
 
     @Test
@@ -123,10 +126,10 @@ class ClientConnectionsTest {
                         RoutingFixture.request(
                                 RequestCode.SEND_MESSAGE_V2, "a", "t", "b", "t", "i", "__BORNHOST\1host"))
                 .forEach(this::connectWithTheBug);
-        assertEquals(0, connections.census().withFailoverBug().count());
+        assertEquals(0, connections.census().getWithFailoverBug().getCount());
 
         connectWithTheBug(RoutingFixture.request(RequestCode.SEND_MESSAGE_V2, "a", "t", "b", "t"));
-        assertEquals(1, connections.census().withFailoverBug().count());
+        assertEquals(1, connections.census().getWithFailoverBug().getCount());
     }
 
     private void connectWithTheBug(RemotingCommand first) {

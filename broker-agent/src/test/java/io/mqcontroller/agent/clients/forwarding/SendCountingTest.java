@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.mqcontroller.agent.clients.admission.RoutingFixture;
 import io.mqcontroller.agent.clients.fencing.WriteAnswers;
 import io.mqcontroller.agent.core.reports.SendOutcome;
-import io.mqcontroller.agent.core.reports.SendTally;
+import io.mqcontroller.agent.health.Counts;
 import io.mqcontroller.agent.health.SendCounter;
 import java.util.List;
 import org.apache.rocketmq.common.UtilAll;
@@ -29,8 +29,7 @@ class SendCountingTest extends RoutingFixture {
         for (String message : List.of("a", "a", "a", "b")) {
             assertEquals(REFUSED, codeFor(send(message)));
         }
-        assertEquals(
-                new SendTally(0, 0, 2, 0, 0), forwarding.admission().sends().total());
+        assertEquals(Counts.sends(0, 0, 2, 0, 0), forwarding.admission().sends().total());
     }
 
     @Test
@@ -48,16 +47,14 @@ class SendCountingTest extends RoutingFixture {
         next(servedHere);
         nowMs.addAndGet(3_000);
         next(responses);
-        assertEquals(
-                new SendTally(1, 1, 1, 0, 2), forwarding.admission().sends().total());
+        assertEquals(Counts.sends(1, 1, 1, 0, 2), forwarding.admission().sends().total());
     }
 
     @Test
     void aSendWhoseClientHasGoneIsAbandoned() throws Exception {
         client.channel().close().sync();
         arrive(send("a"));
-        assertEquals(
-                new SendTally(0, 0, 0, 1, 0), forwarding.admission().sends().total());
+        assertEquals(Counts.sends(0, 0, 0, 1, 0), forwarding.admission().sends().total());
     }
 
     @Test
@@ -77,6 +74,6 @@ class SendCountingTest extends RoutingFixture {
             arrive(send("a"));
             nowMs.addAndGet(1_000);
         }
-        assertEquals(2, forwarding.admission().sends().total().abandoned());
+        assertEquals(2, forwarding.admission().sends().total().getAbandoned());
     }
 }

@@ -49,7 +49,7 @@ final class SendCountingCost {
             long beganNanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
             calls.forEach(call -> call.countIn(sends, SendCounter.outcomeOf(response), response.getRemark()));
             long tookNanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - beganNanos;
-            System.out.println("for each send, " + tookNanos / sends.total().acknowledged() + " ns to count it, and "
+            System.out.println("for each send, " + tookNanos / sends.total().getAcknowledged() + " ns to count it, and "
                     + journalNanos() / SENDS + " ns to record it");
         }
     }

@@ -4,14 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.agent.core.reports.SendTally;
+import io.mqcontroller.agent.health.Counts;
+import io.mqcontroller.proto.controller.SendCounts;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
 @NullMarked
 class SendWindowTest {
     private SendWindow window = SendWindow.ofSends();
-    private SendTally total = SendTally.NONE;
+    private SendCounts total = SendCounts.getDefaultInstance();
     private int setEpoch;
     private long nowMs;
     private boolean everFailing;
@@ -19,8 +20,8 @@ class SendWindowTest {
     /** Adds these sends in each quarter of a second. */
     private void pass(long ms, int acknowledged, int late, int invalid) {
         for (long endMs = nowMs + ms; nowMs < endMs; nowMs += 250) {
-            total = new SendTally(
-                    total.acknowledged() + acknowledged, total.late() + late, 0, 0, total.invalid() + invalid);
+            total = Counts.sends(
+                    total.getAcknowledged() + acknowledged, total.getLate() + late, 0, 0, total.getInvalid() + invalid);
             window.observe(total, setEpoch, nowMs);
             everFailing |= window.isFailing();
         }
@@ -73,12 +74,12 @@ class SendWindowTest {
         pass(600_000, 0, 0, 1);
         pass(10_000, 0, 0, 0);
         assertTrue(window.isFailing());
-        assertEquals(SendTally.NONE, window.recent());
-        assertEquals("why", window.summary("why").lastFailure());
+        assertEquals(SendCounts.getDefaultInstance(), window.recent());
+        assertEquals("why", window.ifRelevant("why"));
 
         pass(250, 1, 0, 0);
         assertFalse(window.isFailing());
-        assertEquals("", window.summary("why").lastFailure());
+        assertEquals("", window.ifRelevant("why"));
     }
 
     @Test

@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.mqcontroller.agent.core.ReplicaView;
-import io.mqcontroller.agent.core.reports.ReplicationEncryption.ToMaster;
 import io.mqcontroller.agent.peers.GroupIdentity;
 import io.mqcontroller.agent.peers.authentication.BrokerCredentials;
 import io.mqcontroller.agent.peers.authentication.CredentialsQuestion.Answer;
@@ -70,10 +69,10 @@ class EncryptedReplicationTest extends StoreScenario {
         first.lead(1, Set.of(1L));
         // More than the sockets' buffers hold, in frames of several records.
         first.write("x".repeat(20_000), 400);
-        assertFollow(first, 1, ToMaster.TLS, second, third);
+        assertFollow(first, 1, "tls", second, third);
 
         second.lead(2, Set.of(2L));
-        assertFollow(second, 2, ToMaster.TLS, first, third);
+        assertFollow(second, 2, "tls", first, third);
     }
 
     @Test
@@ -83,7 +82,7 @@ class EncryptedReplicationTest extends StoreScenario {
         StoreReplica slave = replica(3, ENFORCING, shared);
         assumeTrue(openSslContexts().findAny().isPresent(), "the JDK's engines need no release");
         master.lead(1, Set.of(2L));
-        assertFollow(master, 1, ToMaster.TLS, slave);
+        assertFollow(master, 1, "tls", slave);
         assertEquals(2, engines());
 
         HAConnection first = master.replication().getConnectionList().getFirst();
@@ -143,8 +142,8 @@ class EncryptedReplicationTest extends StoreScenario {
         master.write("message", 10);
 
         assertRejected(ofOtherCa, master, "trusted CA");
-        assertTrue(ofOtherCa.replication().encryption().problem().contains("trusted CA"));
-        assertFollow(master, 1, ToMaster.PLAINTEXT, off);
+        assertTrue(ofOtherCa.replication().encryption().getProblem().contains("trusted CA"));
+        assertFollow(master, 1, "plaintext", off);
     }
 
     /** A slave that is off sends what an attacker on the path would send in the name of one that encrypts. */
@@ -218,14 +217,14 @@ class EncryptedReplicationTest extends StoreScenario {
         assertRejected(replica(2, ENFORCING, newCertificate()), master, "does not encrypt");
     }
 
-    private static void assertFollow(StoreReplica master, int epoch, ToMaster link, StoreReplica... slaves)
+    private static void assertFollow(StoreReplica master, int epoch, String link, StoreReplica... slaves)
             throws Exception {
         for (StoreReplica slave : slaves) {
             slave.follow(master, epoch);
             master.write("live", 50);
             slave.awaitAllOf(master);
             slave.assertSameAs(master);
-            assertEquals(link, slave.replication().encryption().link());
+            assertEquals(link, slave.replication().encryption().getLink());
         }
     }
 

@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.log.comparison.decide;
 
-import io.mqcontroller.agent.core.reports.ComparisonOrder;
+import io.mqcontroller.proto.controller.LogOrder;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
@@ -91,11 +91,11 @@ public final class ComparisonPlan {
     }
 
     /** Takes an order of an operator. Old orders come again and again. */
-    public void onOrder(ComparisonOrder order, long nowMs) {
-        if (order.number() > newestOrder) {
-            newestOrder = order.number();
+    public void onOrder(LogOrder order, long nowMs) {
+        if (order.getOrder() > newestOrder) {
+            newestOrder = order.getOrder();
             urgentParts.removeIf(urgent -> urgent.order != 0);
-            urgentParts.addFirst(new UrgentPart(order.number(), order.newestBytes()));
+            urgentParts.addFirst(new UrgentPart(order.getOrder(), order.getNewestBytes()));
             dueMs = nowMs;
         }
     }

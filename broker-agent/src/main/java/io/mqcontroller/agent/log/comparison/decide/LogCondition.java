@@ -1,8 +1,7 @@
 package io.mqcontroller.agent.log.comparison.decide;
 
-import io.mqcontroller.agent.core.reports.LogComparison;
-import io.mqcontroller.agent.core.reports.LogComparison.State;
-import java.util.Optional;
+import io.mqcontroller.proto.controller.LogComparison;
+import io.mqcontroller.proto.controller.LogState;
 
 /** Counts the differences that were found and repaired in a replica's log since its agent started. */
 public final class LogCondition {
@@ -47,16 +46,18 @@ public final class LogCondition {
     }
 
     public LogComparison report(ComparisonPlan plan, long nowMs) {
-        State state = damaged ? State.DAMAGED : alone ? State.ALONE : State.COMPARED;
-        return new LogComparison(
-                state,
-                plan.totalBytes(),
-                plan.comparedBytes(),
-                plan.wholePassMsAgo(nowMs),
-                differences,
-                repairedBytes,
-                lastFoundMs == Long.MIN_VALUE ? Optional.empty() : Optional.of(nowMs - lastFoundMs),
-                damage,
-                plan.orderDone());
+        LogComparison.Builder report = LogComparison.newBuilder()
+                .setState(damaged ? LogState.LOG_DAMAGED : alone ? LogState.LOG_ALONE : LogState.LOG_COMPARED)
+                .setTotalBytes(plan.totalBytes())
+                .setComparedBytes(plan.comparedBytes())
+                .setDifferences(differences)
+                .setRepairedBytes(repairedBytes)
+                .setDamage(damage)
+                .setOrder(plan.orderDone());
+        plan.wholePassMsAgo(nowMs).ifPresent(report::setWholePassMsAgo);
+        if (lastFoundMs != Long.MIN_VALUE) {
+            report.setDifferenceMsAgo(nowMs - lastFoundMs);
+        }
+        return report.build();
     }
 }

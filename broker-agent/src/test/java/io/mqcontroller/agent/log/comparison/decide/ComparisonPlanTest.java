@@ -3,7 +3,7 @@ package io.mqcontroller.agent.log.comparison.decide;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.agent.core.reports.ComparisonOrder;
+import io.mqcontroller.proto.controller.LogOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -75,13 +75,13 @@ class ComparisonPlanTest {
     void anOrderComesBeforeAllAndIsCarriedOutOnce() {
         ComparisonPlan plan = new ComparisonPlan(PACE, 0);
         runUntil(plan, 1_000 + 1_000);
-        plan.onOrder(new ComparisonOrder(7, 0), nowMs);
-        plan.onOrder(new ComparisonOrder(7, 0), nowMs);
+        plan.onOrder(LogOrder.newBuilder().setOrder(7).build(), nowMs);
+        plan.onOrder(LogOrder.newBuilder().setOrder(7).build(), nowMs);
         assertEquals(0, plan.orderDone());
         List<ByteRange> parts = runUntil(plan, nowMs + 150);
         assertEquals(new ByteRange(0, MEGABYTE), parts.get(0));
         assertEquals(7, plan.orderDone());
-        plan.onOrder(new ComparisonOrder(7, 0), nowMs);
+        plan.onOrder(LogOrder.newBuilder().setOrder(7).build(), nowMs);
         assertEquals(2 * MEGABYTE, plan.next(nowMs + 1_000, log).orElseThrow().from(), "the background goes on");
     }
 
@@ -89,7 +89,7 @@ class ComparisonPlanTest {
     void anOrderOverNothingIsDone() {
         log = ByteRange.NONE;
         ComparisonPlan plan = new ComparisonPlan(PACE, 0);
-        plan.onOrder(new ComparisonOrder(1, 0), nowMs);
+        plan.onOrder(LogOrder.newBuilder().setOrder(1).build(), nowMs);
         assertEquals(Optional.empty(), plan.next(nowMs, log));
         assertEquals(1, plan.orderDone());
     }

@@ -3,6 +3,7 @@ package io.mqcontroller.raft.core;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The status of a member at one moment, for metrics, status answers and tests. {@code applied <= commit},
@@ -61,6 +62,24 @@ public record RaftStatus(
         Objects.requireNonNull(self, "self");
         Objects.requireNonNull(configuration, "configuration");
         followers = List.copyOf(followers);
+    }
+
+    /**
+     * The members on which a leader can count for a majority: itself, and the followers that have responded and had its whole log within
+     * two election timeouts. A follower with a stalled disk still responds. Empty on a member that does not lead.
+     */
+    public List<NodeId> available(long nowMs, RaftSettings.Timing timing) {
+        if (role != RoleName.LEADER) {
+            return List.of();
+        }
+        long limitMs = 2 * timing.electionTimeoutMs();
+        return Stream.concat(
+                        Stream.of(self),
+                        followers.stream()
+                                .filter(follower ->
+                                        follower.lastHeardMs() >= nowMs - limitMs && follower.lagMs() <= limitMs)
+                                .map(FollowerStatus::id))
+                .toList();
     }
 
     /** The same status with another configuration. */

@@ -101,7 +101,8 @@ final class RaftLoop implements Runnable {
         endWhatWaits();
     }
 
-    private long nowMs() {
+    /** The clock of the core. Any thread. */
+    long nowMs() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
     }
 

@@ -170,6 +170,19 @@ public final class RaftNode implements AutoCloseable {
         return transport.formats();
     }
 
+    /** See {@link Transport#hostsOf}. */
+    public List<String> hostsOf(NodeId member) {
+        return transport.hostsOf(member);
+    }
+
+    /** See {@link RaftStatus#available}. Empty before {@link #start}. */
+    public List<NodeId> availableMembers() {
+        return running.map(Running::loop)
+                .map(loop ->
+                        loop.status().available(loop.nowMs(), config.settings().timing()))
+                .orElse(List.of());
+    }
+
     /** See {@link Transport#commonFormat}. */
     public int commonFormat() {
         return transport.commonFormat();

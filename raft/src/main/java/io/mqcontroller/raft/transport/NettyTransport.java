@@ -9,6 +9,7 @@ import io.mqcontroller.raft.core.NodeId;
 import io.netty.channel.Channel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -170,6 +171,11 @@ public final class NettyTransport implements Transport, PeerCalls {
     @Override
     public SortedMap<NodeId, Integer> formats() {
         return links.formats();
+    }
+
+    @Override
+    public List<String> hostsOf(NodeId member) {
+        return links.hostsOf(member);
     }
 
     @Override

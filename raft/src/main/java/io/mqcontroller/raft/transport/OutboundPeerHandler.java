@@ -153,10 +153,12 @@ final class OutboundPeerHandler extends ChannelDuplexHandler {
     }
 
     private void onPong(ChannelHandlerContext ctx, long number) {
-        if (number == pings && ctx.channel().remoteAddress() instanceof InetSocketAddress from) {
+        if (number == pings
+                && ctx.channel().remoteAddress() instanceof InetSocketAddress from
+                && ctx.channel().localAddress() instanceof InetSocketAddress local) {
             long tookMs = TimeUnit.NANOSECONDS.toMillis(lastHeardNanos - pingedNanos);
             fastestRoundTripMs = Math.min(fastestRoundTripMs, tookMs);
-            link.onPong(from, fastestRoundTripMs);
+            link.onPong(from, local, fastestRoundTripMs);
         }
     }
 

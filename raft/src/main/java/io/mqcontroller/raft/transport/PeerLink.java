@@ -33,6 +33,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -103,7 +104,7 @@ final class PeerLink {
     private long pauseMs = FIRST_PAUSE_MS;
     private long notBeforeNanos = System.nanoTime();
 
-    private record Reached(InetSocketAddress address, long roundTripMs) {}
+    private record Reached(InetSocketAddress address, InetSocketAddress local, long roundTripMs) {}
 
     /** Is told how peers answer hello. Called on event loops. */
     interface Observer {
@@ -324,8 +325,21 @@ final class PeerLink {
     }
 
     /** The peer has answered a ping. On the event loop. */
-    void onPong(InetSocketAddress from, long fastestRoundTripMs) {
-        reached = Optional.of(new Reached(from, fastestRoundTripMs));
+    void onPong(InetSocketAddress from, InetSocketAddress local, long fastestRoundTripMs) {
+        reached = Optional.of(new Reached(from, local, fastestRoundTripMs));
+    }
+
+    /** The name and the IP address at which the peer last answered, or else the host to dial. From any thread. */
+    Stream<String> hosts() {
+        return reached.map(Reached::address)
+                .map(known ->
+                        Stream.of(known.getHostString(), known.getAddress().getHostAddress()))
+                .orElseGet(() -> Stream.of(addresses.first().getHostString()));
+    }
+
+    /** The IP address from which this member last reached the peer. From any thread. */
+    Optional<String> localHost() {
+        return reached.map(known -> known.local().getAddress().getHostAddress());
     }
 
     /** See {@link Transport#probe}. From any thread. */

@@ -7,6 +7,7 @@ import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.shared.net.Addresses;
 import java.net.InetSocketAddress;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -15,6 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -171,6 +173,17 @@ final class PeerLinks implements AutoCloseable {
             }
         });
         return formats;
+    }
+
+    List<String> hostsOf(NodeId member) {
+        Stream<String> hosts = member.equals(settings.self())
+                ? Stream.concat(
+                        Stream.of(Addresses.host(settings.address())),
+                        named.values().stream()
+                                .flatMap(link -> link.localHost().stream())
+                                .sorted())
+                : Stream.ofNullable(named.get(member)).flatMap(PeerLink::hosts);
+        return hosts.distinct().toList();
     }
 
     int commonFormat() {

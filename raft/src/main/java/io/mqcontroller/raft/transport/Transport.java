@@ -3,6 +3,7 @@ package io.mqcontroller.raft.transport;
 import io.mqcontroller.raft.core.Bytes;
 import io.mqcontroller.raft.core.Message;
 import io.mqcontroller.raft.core.NodeId;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
@@ -56,6 +57,12 @@ public interface Transport extends AutoCloseable {
 
     /** The newest storage format that all members read. A member that is not connected counts as the oldest peer. Any thread. */
     int commonFormat();
+
+    /**
+     * The host of a member's address, and the IP addresses that connections have shown for it. For this member, those are the local ends
+     * of its connections. Any thread.
+     */
+    List<String> hostsOf(NodeId member);
 
     /**
      * Asks the node at an address for its identity, to make it a member. An {@link java.io.IOException} says why there is

@@ -4,6 +4,7 @@ import io.mqcontroller.raft.core.Bytes;
 import io.mqcontroller.raft.core.Message;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.transport.Transport;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
@@ -63,6 +64,11 @@ final class ObservedTransport implements Transport {
     @Override
     public int commonFormat() {
         return transport.commonFormat();
+    }
+
+    @Override
+    public List<String> hostsOf(NodeId member) {
+        return transport.hostsOf(member);
     }
 
     @Override

@@ -60,6 +60,7 @@ public final class ControllerCodec {
     private final GroupName group;
     private final String zone;
     private final String leaseMode;
+    private final long leaseMs;
     private final List<String> clientFailover;
     private final Supplier<ReplicaDescription> descriptions;
 
@@ -72,6 +73,7 @@ public final class ControllerCodec {
         this.descriptions = descriptions;
         this.zone = config.textOrEmpty(AgentKeys.ZONE);
         leaseMode = settings.leaseMode().name().toLowerCase(Locale.ROOT);
+        leaseMs = settings.leaseMs();
         group = GroupName.newBuilder()
                 .setCluster(settings.cluster())
                 .setBrokerName(settings.brokerName())
@@ -153,7 +155,10 @@ public final class ControllerCodec {
                 .setLeaseRemainingMs(heartbeat.status().leaseRemainingMs())
                 .setFencings(heartbeat.status().fencings())
                 .setZone(zone);
-        status.getDurabilityBuilder().setLeaseMode(leaseMode).addAllClientFailover(clientFailover);
+        status.getDurabilityBuilder()
+                .setLeaseMode(leaseMode)
+                .setLeaseMs(leaseMs)
+                .addAllClientFailover(clientFailover);
         heartbeat.status().slaves().forEach(slave -> status.addSlaves(status(slave)));
         // The probe that would update the store's condition hangs with the disk.
         heartbeat

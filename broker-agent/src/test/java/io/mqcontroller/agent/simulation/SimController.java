@@ -12,6 +12,7 @@ import io.mqcontroller.controller.api.RoleNotifier;
 import io.mqcontroller.controller.api.RoleView;
 import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.controller.decide.InSyncFirstPolicy;
+import io.mqcontroller.controller.decide.Quorum;
 import io.mqcontroller.controller.decide.UncleanPolicy;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.loop.ControllerCore;
@@ -37,6 +38,7 @@ import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.core.ProposalId;
 import io.mqcontroller.raft.core.RaftCore;
 import io.mqcontroller.raft.core.RaftSettings;
+import io.mqcontroller.raft.core.RaftStatus;
 import io.mqcontroller.raft.core.RoleName;
 import io.mqcontroller.raft.node.ProposalResult;
 import io.mqcontroller.raft.node.ReadResult;
@@ -301,8 +303,12 @@ final class SimController extends SimProcess
     }
 
     @Override
-    public List<String> voters() {
-        return members.keySet().stream().map(NodeId::value).toList();
+    public List<Quorum.Voter> voters() {
+        RaftStatus status = raft.status();
+        return Consensus.votersOf(
+                status.configuration(),
+                status.available(nowMs(), raftSettings.timing()),
+                voter -> List.of(voter.value()));
     }
 
     @Override

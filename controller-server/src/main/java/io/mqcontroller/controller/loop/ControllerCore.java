@@ -9,8 +9,8 @@ import io.mqcontroller.controller.api.ControllerView;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.api.RoleNotifier;
 import io.mqcontroller.controller.config.Settings;
-import io.mqcontroller.controller.decide.ControllerZones;
 import io.mqcontroller.controller.decide.ElectionPolicy;
+import io.mqcontroller.controller.decide.Quorum;
 import io.mqcontroller.controller.history.ElectionCauses;
 import io.mqcontroller.controller.history.HistorySink;
 import io.mqcontroller.controller.history.HistoryWriter;
@@ -63,6 +63,7 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -84,6 +85,7 @@ public final class ControllerCore {
     private static final int RECENT_STATES = 64;
 
     private final Consensus consensus;
+    private final SortedMap<String, String> zones;
     private final ControllerObserver observer;
     private final LoopClock clock;
     private final DecisionLog log;
@@ -133,6 +135,7 @@ public final class ControllerCore {
             LongSupplier wallMs) {
         this.consensus = consensus;
         this.observer = observer;
+        zones = settings.values().find(Settings.ZONES).orElse(Collections.emptySortedMap());
         clock = new LoopClock(ControllerSettings.STALL_MS, wallMs);
         log = new DecisionLog(consensus, ControllerSettings.MAX_INFLIGHT_PROPOSALS, settings.maxBatchRecords());
         liveness = new ReplicaLiveness(consensus.self(), settings.values());
@@ -206,18 +209,7 @@ public final class ControllerCore {
                         observer),
                 new EndedBrokers(clock, log, liveness, elections, leases, assessor, observer),
                 new GroupInspection(
-                        clock,
-                        liveness,
-                        elections,
-                        leases,
-                        agents,
-                        assessor,
-                        logs,
-                        lags,
-                        problems,
-                        () -> ControllerZones.obstacle(
-                                settings.values().find(Settings.ZONES).orElse(Collections.emptySortedMap()),
-                                consensus.voters())),
+                        clock, liveness, elections, leases, agents, assessor, logs, lags, problems, this::quorum),
                 logOrders,
                 identities,
                 admissions,
@@ -306,6 +298,11 @@ public final class ControllerCore {
     /** Snapshot of the controller's state, about a second old; some seconds with very many groups. */
     public ControllerView view() {
         return view.view();
+    }
+
+    /** The voting controllers now. Any thread. */
+    Quorum quorum() {
+        return new Quorum(consensus.voters(), zones);
     }
 
     /** The newest state that can be compared with that of other controllers. */

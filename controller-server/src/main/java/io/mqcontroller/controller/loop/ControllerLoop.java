@@ -12,6 +12,8 @@ import io.mqcontroller.controller.history.MembersWatch;
 import io.mqcontroller.controller.mastership.ControllerSettings;
 import io.mqcontroller.controller.replication.ReplicatedState;
 import io.mqcontroller.controller.replication.StateCheckpoint;
+import io.mqcontroller.controller.reports.SurvivalMessages;
+import io.mqcontroller.proto.controller.QuorumSurvival;
 import io.mqcontroller.raft.core.Bytes;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.core.RaftStatus;
@@ -100,6 +102,11 @@ public final class ControllerLoop implements AutoCloseable, LoopService.EventQue
     /** Snapshot of the controller's state, about a second old; any thread. */
     public ControllerView view() {
         return view;
+    }
+
+    /** Which losses the controllers' majority would survive now; empty unless this controller leads. Any thread, after {@link #start}. */
+    public Optional<QuorumSurvival> quorum() {
+        return SurvivalMessages.of(core.quorum());
     }
 
     /** The newest state that can be compared with that of other controllers; any thread. */

@@ -1,5 +1,6 @@
 package io.mqcontroller.controller.loop;
 
+import io.mqcontroller.controller.decide.Quorum;
 import io.mqcontroller.controller.replication.Consensus;
 import io.mqcontroller.raft.core.Bytes;
 import io.mqcontroller.raft.core.NodeId;
@@ -41,10 +42,11 @@ final class RaftConsensus implements Consensus {
     }
 
     @Override
-    public List<String> voters() {
-        return node.status().configuration().voters().stream()
-                .map(NodeId::value)
-                .toList();
+    public List<Quorum.Voter> voters() {
+        List<NodeId> available = node.availableMembers();
+        return available.isEmpty()
+                ? List.of()
+                : Consensus.votersOf(node.status().configuration(), available, node::hostsOf);
     }
 
     @Override

@@ -1,8 +1,12 @@
 package io.mqcontroller.controller.replication;
 
+import io.mqcontroller.controller.decide.Machine;
+import io.mqcontroller.controller.decide.Quorum;
 import io.mqcontroller.raft.core.Bytes;
+import io.mqcontroller.raft.core.Configuration;
 import io.mqcontroller.raft.core.NodeId;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Raft as the controller uses it. Results come back as events of the loop ({@code ControllerEvent}), in Raft's order;
@@ -11,8 +15,26 @@ import java.util.List;
 public interface Consensus {
     NodeId self();
 
-    /** The ids of the voting members. */
-    List<String> voters();
+    /** The voting members as their leader sees them; empty on a member that does not lead. Any thread. */
+    List<Quorum.Voter> voters();
+
+    /**
+     * Describes the voters of a configuration.
+     *
+     * @param available see {@link io.mqcontroller.raft.core.RaftStatus#available}
+     */
+    static List<Quorum.Voter> votersOf(
+            Configuration members, List<NodeId> available, Function<NodeId, List<String>> hosts) {
+        return members.members().keySet().stream()
+                .filter(members::isVoter)
+                .map(id -> new Quorum.Voter(
+                        id.value(),
+                        Machine.of(hosts.apply(id)),
+                        available.contains(id),
+                        members.voters().contains(id),
+                        members.outgoing().contains(id)))
+                .toList();
+    }
 
     /**
      * Proposes a command. Answered by {@code ControllerEvent.ProposalSettled}, after {@code ControllerEvent.Committed}

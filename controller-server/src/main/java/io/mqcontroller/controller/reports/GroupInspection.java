@@ -13,7 +13,7 @@ import io.mqcontroller.controller.decide.ElectionPolicy.Ballot;
 import io.mqcontroller.controller.decide.EligibilityReport;
 import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.decide.LossAccounting;
-import io.mqcontroller.controller.decide.SurvivalRules;
+import io.mqcontroller.controller.decide.Quorum;
 import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.LivenessDetails;
 import io.mqcontroller.controller.liveness.LoopClock;
@@ -26,7 +26,6 @@ import io.mqcontroller.controller.mastership.MasterLeases;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ClusterMetadata;
-import io.mqcontroller.controller.state.Durability;
 import io.mqcontroller.controller.state.Explanation;
 import io.mqcontroller.controller.state.Explanation.Why;
 import io.mqcontroller.controller.state.Fitness;
@@ -34,10 +33,10 @@ import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.GroupProblem;
 import io.mqcontroller.controller.state.Lifecycle;
 import io.mqcontroller.controller.state.LivenessView;
+import io.mqcontroller.controller.state.LossTotal;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.controller.state.ReplicaReport;
-import io.mqcontroller.controller.state.Survival;
 import io.mqcontroller.controller.state.Unfitness;
 import io.mqcontroller.proto.controller.AgentRole;
 import io.mqcontroller.proto.controller.AgentStatus;
@@ -67,7 +66,7 @@ public final class GroupInspection {
     private final LogContradictions logs;
     private final SlaveLags lags;
     private final GroupProblemFinder problems;
-    private final Supplier<Optional<Survival.Obstacle>> controllerPlacement;
+    private final Supplier<Quorum> quorum;
 
     public GroupInspection(
             LoopClock clock,
@@ -79,7 +78,7 @@ public final class GroupInspection {
             LogContradictions logs,
             SlaveLags lags,
             GroupProblemFinder problems,
-            Supplier<Optional<Survival.Obstacle>> controllerPlacement) {
+            Supplier<Quorum> quorum) {
         this.clock = clock;
         this.liveness = liveness;
         this.elections = elections;
@@ -89,7 +88,7 @@ public final class GroupInspection {
         this.logs = logs;
         this.lags = lags;
         this.problems = problems;
-        this.controllerPlacement = controllerPlacement;
+        this.quorum = quorum;
     }
 
     public GroupsReply page(ClusterMetadata state, GroupQuery query) {
@@ -237,9 +236,9 @@ public final class GroupInspection {
         group.replicas().values().forEach(replica -> message.addReplicas(details(assessment, replica)));
         group.losses().forEach(loss -> message.addLosses(StateMessages.of(loss)));
         state.pauseOf(group).map(StateMessages::of).ifPresent(message::setPause);
-        new SurvivalRules(assessment, id -> durabilityOf(group, id), liveness.zonesOf(group), controllerPlacement.get())
-                .verdicts()
-                .forEach(survival -> message.addSurvives(StateMessages.of(survival)));
+        LossTotal.of(group.losses()).map(StateMessages::of).ifPresent(message::setLost);
+        SurvivalMessages.fill(
+                message, assessment, id -> liveness.sourceOf(new ReplicaKey(group.key(), id)), quorum.get());
         Flapping flapping = elections.flappingOf(group.key());
         if (flapping.elections() > 0) {
             message.setFlapping(StateMessages.of(flapping));
@@ -332,17 +331,5 @@ public final class GroupInspection {
         if (status.hasLogComparison()) {
             message.setLogComparison(status.getLogComparison());
         }
-    }
-
-    private Optional<Durability> durabilityOf(BrokerGroup group, BrokerId id) {
-        return agents.of(new ReplicaKey(group.key(), id))
-                .filter(AgentStatus::hasDurability)
-                .map(AgentStatus::getDurability)
-                .map(settings -> new Durability(
-                        settings.getAllAck(),
-                        settings.getSyncFlush(),
-                        settings.getMinInSyncReplicas(),
-                        settings.getInSyncReplicas(),
-                        settings.getUnreplicatedFeaturesList()));
     }
 }

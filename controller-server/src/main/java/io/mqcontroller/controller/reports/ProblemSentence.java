@@ -6,7 +6,7 @@ import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.GroupProblem;
 import io.mqcontroller.controller.state.GroupProblem.Effect;
 import io.mqcontroller.controller.state.GroupProblem.Severity;
-import io.mqcontroller.controller.state.MessageLoss;
+import io.mqcontroller.controller.state.LossTotal;
 import io.mqcontroller.proto.controller.GroupProblems;
 import io.mqcontroller.shared.text.Plural;
 import java.util.List;
@@ -97,13 +97,12 @@ final class ProblemSentence {
 
     /** Gives a number only if every open loss is counted. */
     private static String lost(List<GroupProblem> affected) {
-        List<MessageLoss> open = affected.stream()
-                .flatMap(problem -> problem.group().losses().stream())
-                .filter(MessageLoss::isOpen)
+        List<LossTotal> totals = affected.stream()
+                .flatMap(problem -> LossTotal.of(problem.group().losses()).stream())
                 .toList();
-        return open.stream().allMatch(loss -> loss.lostMessages() > 0)
-                ? Plural.count(
-                        open.stream().mapToLong(MessageLoss::lostMessages).sum(), "message")
+        long messages = totals.stream().mapToLong(LossTotal::messages).sum();
+        return messages > 0 && totals.stream().allMatch(LossTotal::complete)
+                ? Plural.count(messages, "message")
                 : "messages";
     }
 

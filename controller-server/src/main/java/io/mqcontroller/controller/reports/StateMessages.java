@@ -9,12 +9,13 @@ import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.controller.state.Explanation;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Lifecycle;
+import io.mqcontroller.controller.state.LossTotal;
 import io.mqcontroller.controller.state.MessageLoss;
-import io.mqcontroller.controller.state.Survival;
 import io.mqcontroller.proto.controller.GroupLifecycle;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.GroupPhase;
 import io.mqcontroller.proto.controller.LagSource;
+import io.mqcontroller.proto.controller.LostMessages;
 import io.mqcontroller.proto.controller.Reason;
 import java.util.Collection;
 import java.util.List;
@@ -82,14 +83,12 @@ public final class StateMessages {
                 .build();
     }
 
-    public static io.mqcontroller.proto.controller.Survival of(Survival survival) {
-        return io.mqcontroller.proto.controller.Survival.newBuilder()
-                .setFailure(survival.failure().name())
-                .setVerdict(survival.verdict().name())
-                .addAllObstacles(survival.obstacles().stream().map(Enum::name).toList())
-                .addAllSettings(survival.settings())
-                .setText(survival.text())
-                .build();
+    public static LostMessages of(LossTotal total) {
+        LostMessages.Builder message = LostMessages.newBuilder()
+                .setCountedMessages(total.messages())
+                .setBytes(total.bytes())
+                .setSinceWallMs(total.sinceWallMs());
+        return (total.complete() ? message.setMessages(total.messages()) : message).build();
     }
 
     public static io.mqcontroller.proto.controller.Flapping of(Flapping flapping) {

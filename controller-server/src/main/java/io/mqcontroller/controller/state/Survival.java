@@ -1,24 +1,26 @@
 package io.mqcontroller.controller.state;
 
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Says whether every acknowledged message of a group would survive a failure now. The enums' names are codes that users rely on. */
-public record Survival(Failure failure, List<Obstacle> obstacles, List<String> unreplicatedFeatures) {
+/**
+ * Says whether a group would keep its acknowledged messages, and whether it would keep accepting writes, after a failure now. The enums'
+ * names are codes that users rely on.
+ *
+ * @param overall the single verdict of the documented JSON: that for the messages, and for a lost zone also that for the writes
+ */
+public record Survival(
+        Failure failure, Outlook messages, Outlook writes, Outlook overall, List<String> unreplicatedFeatures) {
     public Survival {
-        obstacles = List.copyOf(obstacles);
         unreplicatedFeatures = List.copyOf(unreplicatedFeatures);
     }
 
-    /** Names a failure. A power cut hits all replicas, a lost zone can be any zone, and the others hit the master. */
+    /** Names a failure. A crash and a lost disk hit the master, a power cut hits everything, and the others hit any one machine or zone. */
     public enum Failure {
         CRASH,
         POWER_CUT,
         LOST_DISK,
         LOST_MACHINE,
-        /** Surviving it also means that writes resume without an operator. */
         LOST_ZONE
     }
 
@@ -49,6 +51,21 @@ public record Survival(Failure failure, List<Obstacle> obstacles, List<String> u
                 Verdict.NO, "a replica that is out of sync can be elected", "enableElectUncleanMaster = false"),
         NO_SLAVE_IN_SYNC(Verdict.NO, "no live slave is in sync", ""),
         SAME_HOST(Verdict.NO, "all in-sync replicas are on one host", ""),
+        BACKLOG_MISSING(Verdict.NO, "the remaining replicas lack unconsumed messages", ""),
+        NO_WRITES_NOW(Verdict.NO, "the group accepts no writes now", ""),
+        ELECTIONS_PAUSED(Verdict.NO, "automatic elections are paused", ""),
+        NO_SUCCESSOR(Verdict.NO, "no in-sync replica would be left to take over", ""),
+        SUCCESSOR_UNFIT(Verdict.UNKNOWN, "only a replica that is unfit or out of sync could take over", ""),
+        BELOW_MINIMUM(Verdict.NO, "fewer in-sync replicas than minInSyncReplicas would be left", ""),
+        TOO_FEW_COPIES(Verdict.NO, "fewer replicas than inSyncReplicas would be left", ""),
+        NO_QUORUM(Verdict.NO, "the controllers would have no majority", ""),
+        CONTROLLER_HOST_UNKNOWN(Verdict.UNKNOWN, "the addresses do not show which controllers run on the machine", ""),
+        STRICT_LEASE(Verdict.NO, "with masterLeaseMode = strict the master needs the controllers", ""),
+        PEER_CANNOT_CONFIRM(
+                Verdict.NO,
+                "a slave without the agent, or with a shorter masterLeaseMillis, cannot confirm its master",
+                ""),
+        SWITCHOVER_UNDER_WAY(Verdict.UNKNOWN, "a switchover is in progress", ""),
         ZONE_UNKNOWN(Verdict.UNKNOWN, "the brokerZone of a replica is not known", ""),
         SAME_ZONE(Verdict.NO, "all in-sync replicas are in one zone", ""),
         MINIMUM_IN_ONE_ZONE(Verdict.UNKNOWN, "minInSyncReplicas lets the SyncStateSet shrink into one zone", ""),
@@ -65,26 +82,33 @@ public record Survival(Failure failure, List<Obstacle> obstacles, List<String> u
             this.text = text;
             this.setting = setting;
         }
-    }
 
-    public Verdict verdict() {
-        return obstacles.stream()
-                .map(obstacle -> obstacle.verdict)
-                .max(Comparator.naturalOrder())
-                .orElse(Verdict.YES);
+        boolean isCertain() {
+            return verdict == Verdict.NO;
+        }
+
+        String text() {
+            return text;
+        }
+
+        Obstacle forZone() {
+            return switch (this) {
+                case SAME_HOST -> SAME_ZONE;
+                case BELOW_MINIMUM -> MINIMUM_NEEDS_ZONE;
+                case NO_QUORUM -> MAJORITY_NEEDS_ZONE;
+                case CONTROLLER_HOST_UNKNOWN -> CONTROLLER_ZONE_UNKNOWN;
+                case Obstacle same -> same;
+            };
+        }
     }
 
     /** The settings that would remove obstacles, each as {@code key = value}. */
     public List<String> settings() {
-        return obstacles.stream()
+        return overall.obstacles().stream()
                 .flatMap(obstacle -> obstacle == Obstacle.UNREPLICATED_STATE
                         ? unreplicatedFeatures.stream().map(key -> key + " = false")
                         : Stream.of(obstacle.setting))
                 .filter(setting -> !setting.isEmpty())
                 .toList();
-    }
-
-    public String text() {
-        return obstacles.stream().map(obstacle -> obstacle.text).collect(Collectors.joining("; "));
     }
 }

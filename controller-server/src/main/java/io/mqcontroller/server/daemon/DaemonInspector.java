@@ -15,6 +15,7 @@ import io.mqcontroller.controller.replication.StateDigest;
 import io.mqcontroller.controller.reports.ProblemReporter;
 import io.mqcontroller.proto.controller.OperatorReply;
 import io.mqcontroller.proto.controller.OperatorRequest;
+import io.mqcontroller.proto.controller.QuorumSurvival;
 import io.mqcontroller.server.agents.AgentConnections;
 import io.mqcontroller.server.http.HealthCheck;
 import io.mqcontroller.server.members.NodeInspector;
@@ -139,6 +140,11 @@ final class DaemonInspector implements NodeInspector {
     @Override
     public CompletionStage<GroupsOverview> overview() {
         return loop.overview();
+    }
+
+    @Override
+    public Optional<QuorumSurvival> quorum() {
+        return loop.quorum();
     }
 
     @Override

@@ -16,7 +16,7 @@ public final class DurabilityView {
                 .rename("fileReservedHours", "fileReservedTime")
                 .rename("leaseMode", "masterLeaseMode")
                 .rename("resendTruncated", "resendTruncatedMessages")
-                .omit("aclEnabled", "clientFailover", "unreplicatedFeatures", "clientSettings");
+                .omit("aclEnabled", "clientFailover", "unreplicatedFeatures", "clientSettings", "leaseMs");
     }
 
     public static String flushDiskType(DurabilitySettings settings) {

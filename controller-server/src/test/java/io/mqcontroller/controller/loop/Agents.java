@@ -101,6 +101,7 @@ final class Agents {
                             .setInSyncReplicas(inSyncReplicas)
                             .setFileReservedHours(72)
                             .setLeaseMode("safe")
+                            .setLeaseMs(2_000)
                             .addAllUnreplicatedFeatures(unreplicatedFeatures))
                     .setStoreRejection(storeRejection)
                     .setDiskNearlyFull(diskNearlyFull)

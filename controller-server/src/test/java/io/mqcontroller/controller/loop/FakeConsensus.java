@@ -1,8 +1,10 @@
 package io.mqcontroller.controller.loop;
 
+import io.mqcontroller.controller.decide.Quorum;
 import io.mqcontroller.controller.replication.Consensus;
 import io.mqcontroller.proto.release.Release;
 import io.mqcontroller.raft.core.Bytes;
+import io.mqcontroller.raft.core.Configuration;
 import io.mqcontroller.raft.core.Entry;
 import io.mqcontroller.raft.core.EntryKind;
 import io.mqcontroller.raft.core.LogPosition;
@@ -15,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Fake of Raft with its log in memory; it commits, stalls and refuses as the test wants. */
@@ -29,6 +32,8 @@ public final class FakeConsensus implements Consensus {
     long term = 1;
     int commonFormat = Release.NEWEST_FORMAT;
     List<String> voters = List.of("n0", "n1", "n2");
+    List<String> silent = List.of();
+    Map<String, String> hosts = Map.of("n0", "10.1.0.1", "n1", "10.1.0.2", "n2", "10.1.0.3");
 
     record Proposal(long number, Bytes command) {}
 
@@ -56,8 +61,14 @@ public final class FakeConsensus implements Consensus {
     }
 
     @Override
-    public List<String> voters() {
-        return voters;
+    public List<Quorum.Voter> voters() {
+        return Consensus.votersOf(
+                Configuration.ofVoters(voters.stream().map(NodeId::new).toList()),
+                voters.stream()
+                        .filter(id -> !silent.contains(id))
+                        .map(NodeId::new)
+                        .toList(),
+                id -> List.of(hosts.getOrDefault(id.value(), "")));
     }
 
     @Override

@@ -31,6 +31,8 @@ class LostZoneTest {
         DurabilitySettings.Builder settings = DurabilitySettings.newBuilder()
                 .setAllAck(true)
                 .setSyncFlush(true)
+                .setLeaseMode("safe")
+                .setLeaseMs(2_000)
                 .setMinInSyncReplicas(minimum);
         for (int i = 0; i < replicas.size(); i++) {
             String zone = layout.substring(i, i + 1).replace("-", "");
@@ -62,7 +64,7 @@ class LostZoneTest {
                 "aabb | 2 | UNKNOWN [MINIMUM_IN_ONE_ZONE]",
                 "ab | 1 | UNKNOWN [MINIMUM_IN_ONE_ZONE]",
                 "baa | 2 | NO [MINIMUM_IN_ONE_ZONE, MINIMUM_NEEDS_ZONE]",
-                "aaa | 2 | NO [SAME_ZONE]",
+                "aaa | 2 | NO [NO_SUCCESSOR, SAME_ZONE]",
                 "ab- | 2 | UNKNOWN [ZONE_UNKNOWN]",
                 "--- | 2 | none"
             })

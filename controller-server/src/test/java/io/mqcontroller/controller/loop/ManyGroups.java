@@ -15,6 +15,7 @@ import io.mqcontroller.controller.api.KnownState;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.controller.decide.InSyncFirstPolicy;
+import io.mqcontroller.controller.decide.Quorum;
 import io.mqcontroller.controller.mastership.ControllerSettings;
 import io.mqcontroller.controller.replication.Consensus;
 import io.mqcontroller.controller.state.AckRule;
@@ -27,6 +28,7 @@ import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.SlaveStatus;
 import io.mqcontroller.proto.release.Release;
 import io.mqcontroller.raft.core.Bytes;
+import io.mqcontroller.raft.core.Configuration;
 import io.mqcontroller.raft.core.Entry;
 import io.mqcontroller.raft.core.EntryKind;
 import io.mqcontroller.raft.core.LogPosition;
@@ -119,8 +121,9 @@ final class ManyGroups {
         }
 
         @Override
-        public List<String> voters() {
-            return List.of(self().value());
+        public List<Quorum.Voter> voters() {
+            return Consensus.votersOf(
+                    Configuration.ofVoters(List.of(self())), List.of(self()), _ -> List.of("10.255.0.1"));
         }
 
         @Override

@@ -97,6 +97,20 @@ class MessageLossTest {
     }
 
     @Test
+    void twoCopiesOfTheSameMessagesCountOnce() {
+        Agent three = agents.start("g", 3);
+        report(two, Tails.open("of-two"));
+        report(three, Tails.open("of-three"));
+
+        assertEquals(2, h.details("g").getLossesCount());
+        assertEquals(364, h.details("g").getLost().getMessages());
+        assertEquals(5_900_000, h.details("g").getLost().getBytes());
+        assertEquals(
+                "1 of 1 group has lost 364 messages that may have been acknowledged: g",
+                h.problems().summary().getText());
+    }
+
+    @Test
     void aLossIsEstimatedThenCountedThenRecovered() {
         write(9_000, 1_000);
         failOver(1_000);

@@ -7,6 +7,7 @@ import io.mqcontroller.controller.reports.ProblemReporter;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.proto.controller.OperatorReply;
 import io.mqcontroller.proto.controller.OperatorRequest;
+import io.mqcontroller.proto.controller.QuorumSurvival;
 import io.mqcontroller.server.members.NodeInspector;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +53,11 @@ final class FakeInspector implements NodeInspector {
     public CompletionStage<GroupsOverview> overview() {
         return CompletableFuture.completedFuture(
                 new GroupsOverview(ClusterMetadata.EMPTY, true, 1, Optional.empty(), Map.of()));
+    }
+
+    @Override
+    public Optional<QuorumSurvival> quorum() {
+        return Optional.empty();
     }
 
     @Override

@@ -14,9 +14,9 @@ import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.SampleLosses;
-import io.mqcontroller.controller.state.Survival;
 import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
+import io.mqcontroller.proto.controller.Survival;
 import io.mqcontroller.server.remoting.FakeControllerService;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -278,8 +278,11 @@ class ConsoleTest {
                 .addLosses(StateMessages.of(SampleLosses.withCountedLoss(FakeControllerService.GROUP)
                         .losses()
                         .get(0)))
-                .addSurvives(StateMessages.of(
-                        new Survival(Survival.Failure.POWER_CUT, List.of(Survival.Obstacle.ASYNC_FLUSH), List.of())))
+                .addSurvives(Survival.newBuilder()
+                        .setFailure("POWER_CUT")
+                        .setVerdict("NO")
+                        .addObstacles("ASYNC_FLUSH")
+                        .addSettings("flushDiskType = SYNC_FLUSH"))
                 .setFlapping(StateMessages.of(new Flapping(4, 4_000)));
         cluster.service.next = CompletableFuture.completedFuture(
                 new Reply.Done<>(GroupsReply.newBuilder().addGroups(details).build()));

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.controller.state.GroupProblem.Console;
+import io.mqcontroller.controller.state.GroupCondition;
 import io.mqcontroller.controller.state.GroupProblem.Effect;
 import io.mqcontroller.controller.state.GroupProblem.Health;
 import io.mqcontroller.controller.state.GroupProblem.Reason;
@@ -85,7 +85,7 @@ class ProblemTableTest {
     @Test
     void theConsoleKnowsEachState() throws IOException {
         String model = read(CONSOLE + "model.js");
-        for (Console state : Console.values()) {
+        for (GroupCondition state : GroupCondition.values()) {
             assertTrue(model.contains("  " + state.code() + ": { label: 'state." + state.code() + "'"), state.code());
         }
     }
@@ -108,7 +108,7 @@ class ProblemTableTest {
                             "`" + reason + "`",
                             reason.effect().severity().code(),
                             "`" + reason.state().name().toLowerCase(Locale.ROOT) + "`",
-                            find("\"state\\." + reason.console().code() + "\": \\{ \"en\": \"([^\"]+)", texts),
+                            find("\"state\\." + reason.condition().code() + "\": \\{ \"en\": \"([^\"]+)", texts),
                             reason.effect().health() == Health.FAILS ? "1" : "0",
                             reason.check().name().toLowerCase(Locale.ROOT).replace('_', ' '),
                             reason.alert()

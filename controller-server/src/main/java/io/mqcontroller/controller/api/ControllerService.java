@@ -346,6 +346,7 @@ public interface ControllerService {
      * @param after only groups behind this group, in order
      * @param limit of groups in the answer; 0: the highest possible
      * @param options for which changes of the master are assessed
+     * @param site the address of the HTTP port that has the runbooks; empty gives only their paths
      */
     record GroupQuery(
             String cluster,
@@ -353,10 +354,10 @@ public interface ControllerService {
             Optional<GroupKey> after,
             int limit,
             GroupAssessment.Options options,
-            ProblemExplainer explainer) {
-        /** A query with the default options, for a report without problems. */
+            String site) {
+        /** A query with the default options. */
         public GroupQuery(String cluster, String brokerName, Optional<GroupKey> after, int limit) {
-            this(cluster, brokerName, after, limit, GroupAssessment.Options.DEFAULT, ProblemExplainer.NONE);
+            this(cluster, brokerName, after, limit, GroupAssessment.Options.DEFAULT, "");
         }
 
         public GroupQuery {

@@ -1,10 +1,18 @@
 package io.mqcontroller.controller.api;
 
 import io.mqcontroller.controller.state.ClusterMetadata;
+import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.proto.controller.GroupStatus;
+import io.mqcontroller.proto.controller.SendCounts;
 import io.mqcontroller.raft.core.NodeId;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Snapshot of the controller's state and counts, about a second old, for status pages and gauges; not linearizable.
@@ -45,7 +53,12 @@ public record ControllerView(
         int groupsMixed,
         AgentsView agents,
         GroupProblems problems,
-        List<WaitingHost> waiting) {
+        List<WaitingHost> waiting,
+        SortedMap<GroupKey, GroupStatus> groups,
+        Supplier<Stream<GroupStatus>> counted,
+        io.mqcontroller.proto.controller.GroupProblems summary,
+        ClusterTotals totals,
+        Map<GroupKey, SendCounts> recentSends) {
     public static final ControllerView EMPTY = new ControllerView(
             ClusterMetadata.EMPTY,
             false,
@@ -65,6 +78,93 @@ public record ControllerView(
             AgentsView.NONE,
             GroupProblems.NONE,
             List.of());
+
+    public ControllerView(
+            ClusterMetadata metadata,
+            boolean leading,
+            long term,
+            Optional<NodeId> leader,
+            int replicas,
+            int replicasAlive,
+            long longestSilenceMs,
+            int groupsNeverElected,
+            int groupsWithoutMaster,
+            int groupsWithDeadMaster,
+            int smallestSyncStateSet,
+            int inflightProposals,
+            int waitingAnswers,
+            int replicasWithAgent,
+            int groupsMixed,
+            AgentsView agents,
+            GroupProblems problems,
+            List<WaitingHost> waiting) {
+        this(
+                metadata,
+                leading,
+                term,
+                leader,
+                replicas,
+                replicasAlive,
+                longestSilenceMs,
+                groupsNeverElected,
+                groupsWithoutMaster,
+                groupsWithDeadMaster,
+                smallestSyncStateSet,
+                inflightProposals,
+                waitingAnswers,
+                replicasWithAgent,
+                groupsMixed,
+                agents,
+                problems,
+                waiting,
+                Collections.emptySortedMap(),
+                Stream::empty,
+                io.mqcontroller.proto.controller.GroupProblems.newBuilder()
+                        .setCode("UNKNOWN")
+                        .setSeverity("warning")
+                        .setText("The state of the groups is not known to this controller")
+                        .setFailsHealth(true)
+                        .build(),
+                ClusterTotals.NONE,
+                Map.of());
+    }
+
+    public ControllerView with(
+            SortedMap<GroupKey, GroupStatus> groups,
+            Supplier<Stream<GroupStatus>> counted,
+            io.mqcontroller.proto.controller.GroupProblems summary,
+            ClusterTotals totals,
+            Map<GroupKey, SendCounts> recentSends) {
+        return new ControllerView(
+                metadata,
+                leading,
+                term,
+                leader,
+                replicas,
+                replicasAlive,
+                longestSilenceMs,
+                groupsNeverElected,
+                groupsWithoutMaster,
+                groupsWithDeadMaster,
+                smallestSyncStateSet,
+                inflightProposals,
+                waitingAnswers,
+                replicasWithAgent,
+                groupsMixed,
+                agents,
+                problems,
+                waiting,
+                groups,
+                counted,
+                summary,
+                totals,
+                recentSends);
+    }
+
+    /** The statuses in order, with the replicas' exact lags and measurements. They are merged on the caller's thread. */
+    public Stream<GroupStatus> withCounters() {
+        return counted.get();
+    }
 
     public ControllerView {
         Objects.requireNonNull(metadata, "metadata");

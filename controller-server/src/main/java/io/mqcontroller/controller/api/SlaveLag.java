@@ -20,6 +20,31 @@ public record SlaveLag(long bytes, long ms, long messages, long aheadBytes, Sour
         HEARTBEATS
     }
 
+    /** Shorter lags are normal for replication. */
+    private static final long LEAST_MS = 1_000;
+
+    /** A shorter lag may be the time between two heartbeats. */
+    private static final long LEAST_BY_HEARTBEATS_MS = 3_000;
+
+    /** Smaller lags are normal between two heartbeats. */
+    private static final long LEAST_BYTES = 1 << 20;
+
+    private static final SlaveLag NONE_CONNECTED = new SlaveLag(0, 0, -1, 0, Source.CONNECTED);
+
+    /** The lag's order of magnitude, which changes only when it means something else. A normal lag is 0. */
+    public SlaveLag rounded() {
+        boolean tellable = source != Source.HEARTBEATS || ms >= LEAST_BY_HEARTBEATS_MS;
+        SlaveLag rough = new SlaveLag(
+                rounded(bytes, LEAST_BYTES), tellable ? rounded(ms, LEAST_MS) : Math.min(ms, 0), -1, 0, source);
+        // Nearly every replica has one of these, and the view keeps the result.
+        return rough.equals(NONE_CONNECTED) ? NONE_CONNECTED : rough.equals(UNKNOWN) ? UNKNOWN : rough;
+    }
+
+    /** Rounds down to {@code least} times a power of two, and smaller values to 0. An unknown value stays -1. */
+    private static long rounded(long value, long least) {
+        return value < least ? Math.min(value, 0) : least * Long.highestOneBit(value / least);
+    }
+
     /** This lag with another source. */
     public SlaveLag from(Source other) {
         return new SlaveLag(bytes, ms, messages, aheadBytes, other);

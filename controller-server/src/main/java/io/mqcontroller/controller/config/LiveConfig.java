@@ -47,6 +47,10 @@ public final class LiveConfig implements ConfigurationAccess {
                 .isPresent();
     }
 
+    public List<String> groupsWithOneReplica() {
+        return values.find(Settings.ONE_REPLICA).orElse(List.of());
+    }
+
     public HostList trustedHosts() {
         return values.find(Settings.TRUSTED_HOSTS).orElse(HostList.EMPTY);
     }

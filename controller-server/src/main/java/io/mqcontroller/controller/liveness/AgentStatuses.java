@@ -17,6 +17,8 @@ import io.mqcontroller.controller.state.Unfitness;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.ClockReading;
 import io.mqcontroller.proto.controller.CompanionState;
+import io.mqcontroller.proto.controller.ConnectedClients;
+import io.mqcontroller.proto.controller.DurabilitySettings;
 import io.mqcontroller.proto.controller.LogComparison;
 import io.mqcontroller.proto.controller.LogState;
 import io.mqcontroller.proto.controller.ReplicaHealth;
@@ -57,17 +59,19 @@ public final class AgentStatuses {
         /** Whether the clock of another replica differed at the newest heartbeat. */
         private boolean clocksDiffer;
 
-        private void take(AgentHeartbeat heartbeat) {
+        private void take(AgentHeartbeat heartbeat, Interner<DurabilitySettings, DurabilitySettings> settings) {
             role = heartbeat.role();
             boolean blocked = heartbeat.known().writesBlocked();
             writableEpoch = role == AgentRole.MASTER && !blocked ? heartbeat.roleEpoch() : -1;
             leaseRemainingMs = heartbeat.status().getLeaseRemainingMs();
-            status = newer(
-                    status,
-                    heartbeat.status().toBuilder()
-                            .clearLeaseRemainingMs()
-                            .clearClock()
-                            .build());
+            AgentStatus.Builder now =
+                    heartbeat.status().toBuilder().clearLeaseRemainingMs().clearClock();
+            if (now.hasDurability()) {
+                DurabilitySettings reported = heartbeat.status().getDurability();
+                DurabilitySettings known = status.getDurability();
+                now.setDurability(reported.equals(known) ? known : settings.intern(reported));
+            }
+            status = newer(status, now.build());
             registeredMs = heartbeat.registeredMs();
             knowsHandOver = heartbeat.handOver().known();
             unfit = newer(unfit, heartbeat.unfit());
@@ -87,6 +91,9 @@ public final class AgentStatuses {
     private final Map<ReplicaKey, Said> agents = new HashMap<>();
     private final StartingBrokers starting = new StartingBrokers();
 
+    /** Most brokers have the same settings, which are the largest part of a status. */
+    private final Interner<DurabilitySettings, DurabilitySettings> settings = Interner.of(1_000);
+
     /** What the leader's wall clock showed when its monotonic clock was 0. */
     private long leaderOriginMs;
 
@@ -101,13 +108,13 @@ public final class AgentStatuses {
         if (said == null) {
             said = new Said();
             agents.put(key, said);
-            said.take(heartbeat);
+            said.take(heartbeat, settings);
             return 0;
         }
         // Fewer than before: the agent has restarted.
         long before = said.status.getFencings();
         long more = fencings >= before ? fencings - before : fencings;
-        said.take(heartbeat);
+        said.take(heartbeat, settings);
         return more;
     }
 
@@ -138,17 +145,59 @@ public final class AgentStatuses {
                         .build());
     }
 
+    /** The same without the lease, which takes no copy. It is an empty message if the replica has no agent. */
+    public AgentStatus withoutLease(ReplicaKey key) {
+        Said said = agents.get(key);
+        return said == null ? AgentStatus.getDefaultInstance() : said.status;
+    }
+
+    /** What the agent had left of its lease at its newest heartbeat, or 0. */
+    public long leaseRemainingMs(ReplicaKey key) {
+        Said said = agents.get(key);
+        return said == null ? 0 : said.leaseRemainingMs;
+    }
+
+    public Optional<AgentCondition> conditionOf(ReplicaKey key) {
+        Said said = agents.get(key);
+        if (said == null) {
+            return Optional.empty();
+        }
+        AgentStatus status = said.status;
+        ConnectedClients clients = status.getHealth().getClients();
+        return Optional.of(new AgentCondition(
+                said.role,
+                said.writableEpoch,
+                said.knowsHandOver,
+                said.unfit,
+                status.hasDurability() ? Optional.of(status.getDurability()) : Optional.empty(),
+                !status.getStoreRejection().isEmpty(),
+                status.getDiskNearlyFull(),
+                isLogDamaged(status),
+                hasFindings(said),
+                clients.getWithoutTls().getCount() > 0,
+                clients.getWithFailoverBug().getCount() > 0,
+                status.getCompanion(),
+                status.getBrokerVersion(),
+                status.getBrokerVersionWarning(),
+                status.getCertificateExpiryMs()));
+    }
+
     public Optional<AgentRole> roleOf(ReplicaKey key) {
         return Optional.ofNullable(agents.get(key)).map(said -> said.role);
     }
 
     /** What the master's agent has last reported of this replica. */
     public Optional<SlaveStatus> asSlave(BrokerGroup group, BrokerId id) {
-        return group.master()
-                .map(master -> agents.get(new ReplicaKey(group.key(), master)))
-                .flatMap(said -> said.status.getSlavesList().stream()
-                        .filter(slave -> slave.getBrokerId() == id.value())
-                        .findFirst());
+        if (group.master().isPresent()) {
+            for (SlaveStatus slave : withoutLease(
+                            new ReplicaKey(group.key(), group.master().get()))
+                    .getSlavesList()) {
+                if (slave.getBrokerId() == id.value()) {
+                    return Optional.of(slave);
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /** Whether the master's agent reports a replication connection of this slave, which may not be admitted yet. */
@@ -209,6 +258,7 @@ public final class AgentStatuses {
                 || health.getSlowDisk()
                 || health.getReadOnly()
                 || health.getFailedChecksCount() > 0
+                || health.getNoRoute()
                 || health.getWriteOnly()
                 || health.getPullsFail()
                 || health.getDeliveriesOverdue()

@@ -51,10 +51,14 @@ import io.mqcontroller.controller.replication.ReplicatedState;
 import io.mqcontroller.controller.replication.SnapshotCodec;
 import io.mqcontroller.controller.replication.StateCheckpoint;
 import io.mqcontroller.controller.replication.UnreadableRecordException;
-import io.mqcontroller.controller.reports.GroupInspection;
+import io.mqcontroller.controller.reports.GroupDetails;
 import io.mqcontroller.controller.reports.GroupProblemFinder;
+import io.mqcontroller.controller.reports.GroupReader;
 import io.mqcontroller.controller.reports.GroupReporter;
+import io.mqcontroller.controller.reports.GroupStatusBuilder;
 import io.mqcontroller.controller.reports.SlaveLags;
+import io.mqcontroller.controller.reports.ViewBuilder;
+import io.mqcontroller.controller.reports.ViewRefresh;
 import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.Refusal;
@@ -111,6 +115,7 @@ public final class ControllerCore {
     private final List<LeaderTask> leaderTasks;
 
     private final RecentStates recentStates = new RecentStates(RECENT_STATES);
+    private final GroupReader reader;
     private final ViewRefresh view;
 
     private long mendDueMs = Long.MAX_VALUE;
@@ -163,7 +168,17 @@ public final class ControllerCore {
         switchOvers = new SwitchOvers(clock, log, liveness, agents, observer);
         assessor = new GroupAssessor(clock, log, liveness, agents, elections, switchOvers);
         problems = new GroupProblemFinder(liveness, agents, assessor, identities, brake, log);
-        view = new ViewRefresh(clock, log, liveness, agents, lags, problems);
+        reader = new GroupReader(
+                clock, log, liveness, agents, lags, elections, switchOvers, identities, assessor, this::quorum);
+        GroupStatusBuilder statuses = new GroupStatusBuilder(clock, assessor);
+        view = new ViewRefresh(
+                clock,
+                log,
+                liveness,
+                agents,
+                reader,
+                statuses,
+                () -> new ViewBuilder(log, liveness, lags, problems, clock.nowMs()));
         drains = new Drains(clock, log, switchOvers, assessor, observer);
         logs = new LogContradictions(log, liveness);
         SyncStateSets syncStateSets = new SyncStateSets(clock, log, liveness, elections, logs, marks, observer);
@@ -208,8 +223,8 @@ public final class ControllerCore {
                         minimums,
                         observer),
                 new EndedBrokers(clock, log, liveness, elections, leases, assessor, observer),
-                new GroupInspection(
-                        clock, liveness, elections, leases, agents, assessor, logs, lags, problems, this::quorum),
+                new GroupDetails(
+                        clock, liveness, elections, leases, agents, assessor, logs, lags, reader, statuses, view),
                 logOrders,
                 identities,
                 admissions,
@@ -305,6 +320,11 @@ public final class ControllerCore {
         return new Quorum(consensus.voters(), zones);
     }
 
+    /** The monotonic time before which nothing in the view was read. */
+    long viewAsOfMs() {
+        return view.asOfMs();
+    }
+
     /** The newest state that can be compared with that of other controllers. */
     public StateCheckpoint checkpoint() {
         return recentStates.checkpoint();
@@ -346,6 +366,10 @@ public final class ControllerCore {
             case ControllerEvent.BrokersWait wait -> liveness.brokersWait(wait.now());
             case ControllerEvent.HostsResolved resolved -> admissions.onResolved(resolved.addresses());
             case ControllerEvent.PolicyChanged changed -> elections.changePolicy(changed.policy());
+            case ControllerEvent.OneReplicaExpected expected -> {
+                reader.expectOneReplicaIn(expected.names());
+                view.beginAnew();
+            }
             case ControllerEvent.Capture capture -> {
                 ReplicatedState captured = log.committed();
                 capture.answer().accept(out -> SnapshotCodec.write(captured, out));
@@ -482,6 +506,7 @@ public final class ControllerCore {
                     log.group(key.group()).map(group -> group.has(key.id())).orElse(false);
             if (!registered) {
                 liveness.forget(key);
+                agents.forget(key);
             } else if (log.isLeading()) {
                 LOG.atInfo()
                         .addKeyValue("group", key.group())

@@ -111,6 +111,9 @@ public sealed interface ControllerEvent {
     /** An operator allowed or forbade unclean elections. */
     record PolicyChanged(ElectionPolicy policy) implements ControllerEvent {}
 
+    /** The value of {@code groupsWithOneReplica} has changed. */
+    record OneReplicaExpected(List<String> names) implements ControllerEvent {}
+
     /** Raft asks for the current state, for a snapshot. */
     record Capture(Consumer<StateMachine.SnapshotWriter> answer) implements ControllerEvent {}
 

@@ -52,6 +52,7 @@ public final class ControllerLoop implements AutoCloseable, LoopService.EventQue
     private final MembersWatch members = new MembersWatch(history::add);
     private volatile Optional<Supplier<RaftStatus>> raft = Optional.empty();
     private volatile ControllerView view = ControllerView.EMPTY;
+    private volatile long viewAsOfMs;
     private volatile StateCheckpoint checkpoint = StateCheckpoint.NONE;
     private volatile boolean stopping;
 
@@ -109,6 +110,11 @@ public final class ControllerLoop implements AutoCloseable, LoopService.EventQue
         return SurvivalMessages.of(core.quorum());
     }
 
+    /** The age of the oldest liveness in {@link #view}. It keeps growing if the loop hangs. Any thread. */
+    public long viewAgeMs() {
+        return Math.max(0, monotonicMs.getAsLong() - viewAsOfMs);
+    }
+
     /** The newest state that can be compared with that of other controllers; any thread. */
     public StateCheckpoint checkpoint() {
         return checkpoint;
@@ -164,6 +170,11 @@ public final class ControllerLoop implements AutoCloseable, LoopService.EventQue
         mailbox.put(new ControllerEvent.PolicyChanged(policy));
     }
 
+    /** Tells the new value of {@code groupsWithOneReplica}; any thread. */
+    public void expectOneReplicaIn(List<String> names) {
+        mailbox.put(new ControllerEvent.OneReplicaExpected(names));
+    }
+
     /** Stops the thread after the waiting events have been processed. Later requests are answered with "not leader". */
     @Override
     public void close() {
@@ -215,6 +226,7 @@ public final class ControllerLoop implements AutoCloseable, LoopService.EventQue
                         : mailbox.take(ControllerSettings.MAX_TURN_EVENTS, sleepMs);
                 core.turn(monotonicMs.getAsLong(), events);
                 view = core.view();
+                viewAsOfMs = core.viewAsOfMs();
                 checkpoint = core.checkpoint();
                 raft.ifPresent(status -> members.look(status.get()));
             }

@@ -40,7 +40,7 @@ import io.mqcontroller.controller.mastership.RoleViews;
 import io.mqcontroller.controller.mastership.SwitchOvers;
 import io.mqcontroller.controller.mastership.SyncStateSets;
 import io.mqcontroller.controller.replication.DecisionLog;
-import io.mqcontroller.controller.reports.GroupInspection;
+import io.mqcontroller.controller.reports.GroupDetails;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ClusterMetadata;
@@ -86,7 +86,7 @@ final class RequestHandler {
     private final SyncStateSets syncStateSets;
     private final AgentHeartbeats agentHeartbeats;
     private final EndedBrokers endedBrokers;
-    private final GroupInspection inspection;
+    private final GroupDetails details;
     private final LogComparisonOrders logOrders;
     private final IdentityConflicts identities;
     private final Admissions admissions;
@@ -109,7 +109,7 @@ final class RequestHandler {
             SyncStateSets syncStateSets,
             AgentHeartbeats agentHeartbeats,
             EndedBrokers endedBrokers,
-            GroupInspection inspection,
+            GroupDetails details,
             LogComparisonOrders logOrders,
             IdentityConflicts identities,
             Admissions admissions,
@@ -130,7 +130,7 @@ final class RequestHandler {
         this.syncStateSets = syncStateSets;
         this.agentHeartbeats = agentHeartbeats;
         this.endedBrokers = endedBrokers;
-        this.inspection = inspection;
+        this.details = details;
         this.logOrders = logOrders;
         this.identities = identities;
         this.admissions = admissions;
@@ -505,7 +505,7 @@ final class RequestHandler {
     }
 
     void groups(ControllerService.GroupQuery query, Consumer<Reply<GroupsReply>> answer) {
-        log.confirm(answer, new Reply.Done<>(inspection.page(log.speculative(), query)));
+        log.confirm(answer, new Reply.Done<>(details.page(log.speculative(), query)));
     }
 
     /** Returns the group that a request names. Refuses the request if there is none, or more than one. */

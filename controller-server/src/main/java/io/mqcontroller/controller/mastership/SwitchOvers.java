@@ -172,7 +172,7 @@ public final class SwitchOvers implements LeaderTask {
     }
 
     /** The target of the group's switchover, until that has ended. */
-    Optional<BrokerId> targetOf(GroupKey group) {
+    public Optional<BrokerId> targetOf(GroupKey group) {
         return Optional.ofNullable(underWay.get(group))
                 .map(one -> one.order.to())
                 .or(() -> Optional.ofNullable(promoting.get(group)).map(Promoting::to));

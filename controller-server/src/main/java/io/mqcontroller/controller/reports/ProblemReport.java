@@ -22,11 +22,4 @@ public record ProblemReport(GroupProblems summary, Map<GroupKey, Noted> groups) 
             return reason.effect().severity();
         }
     }
-
-    /** The summary with the runbooks at this address of an HTTP port. */
-    public GroupProblems summaryFor(String site) {
-        GroupProblems.Builder message = summary.toBuilder();
-        message.getWorstBuilderList().forEach(problem -> problem.setRunbook(site + problem.getRunbook()));
-        return message.build();
-    }
 }

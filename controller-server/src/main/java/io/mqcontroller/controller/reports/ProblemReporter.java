@@ -1,7 +1,6 @@
 package io.mqcontroller.controller.reports;
 
 import io.mqcontroller.controller.api.ControllerView;
-import io.mqcontroller.controller.api.ProblemExplainer;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.GroupProblem;
 import io.mqcontroller.controller.state.GroupProblem.Reason;
@@ -10,7 +9,6 @@ import io.mqcontroller.proto.controller.GroupProblems;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -51,13 +49,6 @@ public final class ProblemReporter implements Supplier<ProblemReport> {
     private boolean counts(GroupProblem problem) {
         return problem.reason() != Reason.ONE_REPLICA
                 || !expectsOneReplica.test(problem.group().key());
-    }
-
-    /** @param site address of the HTTP port, which has the runbooks; empty gives only their paths */
-    public ProblemExplainer explainer(String site) {
-        return problem -> Optional.of(problem)
-                .filter(this::counts)
-                .map(counted -> ProblemWords.explain(counted, sinceWallMs(counted), site));
     }
 
     private ProblemReport of(ControllerView now) {

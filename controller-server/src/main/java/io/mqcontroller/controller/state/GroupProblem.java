@@ -84,25 +84,15 @@ public record GroupProblem(
         /** It waits for its first election. */
         NEW,
         /** It has no master that is alive and accepts writes. */
-        NO_MASTER
-    }
+        NO_MASTER,
+        /** The controller does not lead, so it knows no liveness. */
+        UNKNOWN;
 
-    /** The state of a group in the console: a key of {@code STATES} in {@code model.js}, which has its label and its color. */
-    public enum Console {
-        REJECTS,
-        FAILING,
-        STUCK,
-        LOST,
-        FRESH,
-        DAMAGED,
-        RISK,
-        PAUSED,
-        SINGLE,
-        BEHIND,
-        DEGRADED;
+        private final String code = name().toLowerCase(Locale.ROOT);
 
+        /** The value of {@code GroupStatus.state}. */
         public String code() {
-            return name().toLowerCase(Locale.ROOT);
+            return code;
         }
     }
 
@@ -184,96 +174,153 @@ public record GroupProblem(
     public enum Reason {
         /** It had a master; none is alive, and no replica can be elected. */
         NO_MASTER(
-                Effect.NO_WRITES, State.NO_MASTER, Console.REJECTS, Check.BLOCKS, Alert.of("BrokerGroupWithoutMaster")),
+                Effect.NO_WRITES,
+                State.NO_MASTER,
+                GroupCondition.REJECTS,
+                Check.BLOCKS,
+                Alert.of("BrokerGroupWithoutMaster")),
         /** Its master is gone, and automatic elections are paused. */
         FAILOVER_PAUSED(
                 Effect.NO_WRITES,
                 State.NO_MASTER,
-                Console.REJECTS,
+                GroupCondition.REJECTS,
                 Check.BLOCKS,
                 Alert.of("BrokerGroupWithoutMaster").withRunbook("ElectionsPaused")),
         /** Its master is gone, and another replica is about to be elected. */
         ELECTION_WAITS(
-                Effect.NO_WRITES, State.NO_MASTER, Console.REJECTS, Check.BLOCKS, Alert.of("BrokerGroupWithoutMaster")),
+                Effect.NO_WRITES,
+                State.NO_MASTER,
+                GroupCondition.REJECTS,
+                Check.BLOCKS,
+                Alert.of("BrokerGroupWithoutMaster")),
         /** Its recorded master is alive, but does not report that it accepts writes under the recorded epoch. */
         MASTER_NOT_CONFIRMED(
-                Effect.NO_WRITES, State.NO_MASTER, Console.REJECTS, Check.BLOCKS, Alert.of("MasterNotConfirmed")),
+                Effect.NO_WRITES,
+                State.NO_MASTER,
+                GroupCondition.REJECTS,
+                Check.BLOCKS,
+                Alert.of("MasterNotConfirmed")),
         /** Its master rejects sends, because its disk is full or has failed, and no replica is fit to replace it. */
         STORE_REJECTS_WRITES(
-                Effect.NO_WRITES, State.NO_MASTER, Console.REJECTS, Check.BLOCKS, Alert.of("BrokerStoreRejectsWrites")),
+                Effect.NO_WRITES,
+                State.NO_MASTER,
+                GroupCondition.REJECTS,
+                Check.BLOCKS,
+                Alert.of("BrokerStoreRejectsWrites")),
 
         /** Its master rejects sends, because fewer replicas than {@code minInSyncReplicas} are in sync. */
         TOO_FEW_IN_SYNC(
-                Effect.NO_WRITES, State.NO_MASTER, Console.REJECTS, Check.BLOCKS, Alert.of("TooFewInSyncReplicas")),
+                Effect.NO_WRITES,
+                State.NO_MASTER,
+                GroupCondition.REJECTS,
+                Check.BLOCKS,
+                Alert.of("TooFewInSyncReplicas")),
         /** The {@code brokerPermission} of its master forbids writes. */
-        MASTER_READ_ONLY(Effect.NO_WRITES, State.NO_MASTER, Console.REJECTS, Check.FAILS, Alert.of("SendsFail")),
+        MASTER_READ_ONLY(Effect.NO_WRITES, State.NO_MASTER, GroupCondition.REJECTS, Check.FAILS, Alert.of("SendsFail")),
         /** Most valid sends have failed for several seconds, whatever the cause. */
-        SENDS_FAIL(Effect.FAILING_SENDS, State.DEGRADED, Console.FAILING, Check.FAILS, Alert.of("SendsFail")),
+        SENDS_FAIL(Effect.FAILING_SENDS, State.DEGRADED, GroupCondition.FAILING, Check.FAILS, Alert.of("SendsFail")),
         /** No name server gives producers a writable route to its master, or the master's address cannot be used. */
-        NO_ROUTE(Effect.FAILING_SENDS, State.DEGRADED, Console.FAILING, Check.FAILS, Alert.of("SendsFail")),
+        NO_ROUTE(Effect.FAILING_SENDS, State.DEGRADED, GroupCondition.FAILING, Check.FAILS, Alert.of("SendsFail")),
         /** Its master rejects most valid pulls and pops, or its {@code brokerPermission} forbids them. */
-        PULLS_FAIL(Effect.FAILING_DELIVERIES, State.DEGRADED, Console.STUCK, Check.FAILS, Alert.of("DeliveriesFail")),
+        PULLS_FAIL(
+                Effect.FAILING_DELIVERIES,
+                State.DEGRADED,
+                GroupCondition.STUCK,
+                Check.FAILS,
+                Alert.of("DeliveriesFail")),
         /** Its master has not delivered a timed, delayed or popped message, or checked a transaction, long after that was due. */
         DELIVERIES_OVERDUE(
-                Effect.FAILING_DELIVERIES, State.DEGRADED, Console.STUCK, Check.FAILS, Alert.of("DeliveriesFail")),
+                Effect.FAILING_DELIVERIES,
+                State.DEGRADED,
+                GroupCondition.STUCK,
+                Check.FAILS,
+                Alert.of("DeliveriesFail")),
         /** A replica has recently deleted messages that a consumer group had not read. */
-        MESSAGES_DELETED(Effect.DELETED_MESSAGES, State.OK, Console.LOST, Check.BY_REPLICAS, Alert.of("MessagesLost")),
+        MESSAGES_DELETED(
+                Effect.DELETED_MESSAGES, State.OK, GroupCondition.LOST, Check.BY_REPLICAS, Alert.of("MessagesLost")),
         /** It has an open loss of messages that may have been acknowledged. */
-        MESSAGES_LOST(Effect.LOST_MESSAGES, State.OK, Console.LOST, Check.BY_REPLICAS, Alert.of("MessagesLost")),
+        MESSAGES_LOST(Effect.LOST_MESSAGES, State.OK, GroupCondition.LOST, Check.BY_REPLICAS, Alert.of("MessagesLost")),
         /** A replica has recently given up pending messages that were acknowledged. */
-        MESSAGES_DROPPED(Effect.DROPPED_MESSAGES, State.OK, Console.LOST, Check.BY_REPLICAS, Alert.of("MessagesLost")),
+        MESSAGES_DROPPED(
+                Effect.DROPPED_MESSAGES, State.OK, GroupCondition.LOST, Check.BY_REPLICAS, Alert.of("MessagesLost")),
         /** It has never had a master. */
         FIRST_ELECTION_WAITS(
-                Effect.NO_FIRST_MASTER, State.NEW, Console.FRESH, Check.BLOCKS, Alert.none("BrokerGroupWithoutMaster")),
+                Effect.NO_FIRST_MASTER,
+                State.NEW,
+                GroupCondition.FRESH,
+                Check.BLOCKS,
+                Alert.none("BrokerGroupWithoutMaster")),
         /** The log of a replica holds damaged data. */
-        LOG_DAMAGED(Effect.DAMAGED_LOG, State.DEGRADED, Console.DAMAGED, Check.BY_REPLICAS, Alert.of("LogDamaged")),
+        LOG_DAMAGED(
+                Effect.DAMAGED_LOG, State.DEGRADED, GroupCondition.DAMAGED, Check.BY_REPLICAS, Alert.of("LogDamaged")),
         /** The disk of a replica is close to the limit at which its store rejects sends. */
         DISK_NEARLY_FULL(
-                Effect.LOW_DISK_SPACE, State.OK, Console.RISK, Check.BY_REPLICAS, Alert.of("BrokerDiskNearlyFull")),
+                Effect.LOW_DISK_SPACE,
+                State.OK,
+                GroupCondition.RISK,
+                Check.BY_REPLICAS,
+                Alert.of("BrokerDiskNearlyFull")),
 
         /** Besides the master no replica is alive, fit and in the SyncStateSet. */
         NO_OTHER_IN_SYNC(
-                Effect.NO_SUCCESSOR, State.DEGRADED, Console.RISK, Check.BY_REPLICAS, Alert.of("SyncStateSetOfOne")),
+                Effect.NO_SUCCESSOR,
+                State.DEGRADED,
+                GroupCondition.RISK,
+                Check.BY_REPLICAS,
+                Alert.of("SyncStateSetOfOne")),
         /** A second broker runs with the identity of a replica, and is rejected. */
         IDENTITY_CONFLICT(
                 Effect.DUPLICATE_IDENTITY,
                 State.DEGRADED,
-                Console.DEGRADED,
+                GroupCondition.DEGRADED,
                 Check.BY_REPLICAS,
                 Alert.of("BrokerIdentityConflict")),
         /** An operator has paused its automatic elections. */
-        ELECTIONS_PAUSED(Effect.NO_FAILOVER, State.OK, Console.PAUSED, Check.BY_REPLICAS, Alert.of("ElectionsPaused")),
+        ELECTIONS_PAUSED(
+                Effect.NO_FAILOVER, State.OK, GroupCondition.PAUSED, Check.BY_REPLICAS, Alert.of("ElectionsPaused")),
         /** It has a single replica. */
-        ONE_REPLICA(Effect.NO_SUCCESSOR, State.OK, Console.SINGLE, Check.BY_REPLICAS, Alert.of("SyncStateSetOfOne")),
+        ONE_REPLICA(
+                Effect.NO_SUCCESSOR, State.OK, GroupCondition.SINGLE, Check.BY_REPLICAS, Alert.of("SyncStateSetOfOne")),
         /** A slave could be elected, but would reject sends for its {@code minInSyncReplicas}. */
         TOO_FEW_AFTER_FAILOVER(
                 Effect.NO_SUCCESSOR,
                 State.DEGRADED,
-                Console.RISK,
+                GroupCondition.RISK,
                 Check.BY_REPLICAS,
                 Alert.none("TooFewInSyncReplicas")),
         /** A replica is dead, and others could take over. */
-        REPLICA_DEAD(Effect.NOT_WHOLE, State.DEGRADED, Console.BEHIND, Check.BY_REPLICAS, Alert.of("ReplicaDead")),
+        REPLICA_DEAD(
+                Effect.NOT_WHOLE, State.DEGRADED, GroupCondition.BEHIND, Check.BY_REPLICAS, Alert.of("ReplicaDead")),
         /** A replica is alive and not in the SyncStateSet, and others could take over. */
         REPLICA_NOT_IN_SYNC(
-                Effect.NOT_WHOLE, State.DEGRADED, Console.BEHIND, Check.BY_REPLICAS, Alert.none("SyncStateSetOfOne")),
+                Effect.NOT_WHOLE,
+                State.DEGRADED,
+                GroupCondition.BEHIND,
+                Check.BY_REPLICAS,
+                Alert.none("SyncStateSetOfOne")),
         /** A slave in the SyncStateSet is unfit or lacks unconsumed messages, and others could take over. */
-        REPLICA_UNFIT(Effect.NOT_WHOLE, State.DEGRADED, Console.DEGRADED, Check.BY_REPLICAS, Alert.of("SlaveUnfit")),
+        REPLICA_UNFIT(
+                Effect.NOT_WHOLE, State.DEGRADED, GroupCondition.DEGRADED, Check.BY_REPLICAS, Alert.of("SlaveUnfit")),
         /** An agent cannot use a name server or another replica, its disk is slow, or its clock differs. */
-        CHECK_FAILED(Effect.FAILED_CHECK, State.DEGRADED, Console.DEGRADED, Check.BY_REPLICAS, Alert.none("SendsFail"));
+        CHECK_FAILED(
+                Effect.FAILED_CHECK,
+                State.DEGRADED,
+                GroupCondition.DEGRADED,
+                Check.BY_REPLICAS,
+                Alert.none("SendsFail"));
 
         private final Effect effect;
         private final State state;
-        private final Console console;
+        private final GroupCondition condition;
         private final Check check;
 
         @SuppressWarnings("ImmutableEnumChecker") // A record of strings.
         private final Alert alert;
 
-        Reason(Effect effect, State state, Console console, Check check, Alert alert) {
+        Reason(Effect effect, State state, GroupCondition condition, Check check, Alert alert) {
             this.effect = effect;
             this.state = state;
-            this.console = console;
+            this.condition = condition;
             this.check = check;
             this.alert = alert;
         }
@@ -301,8 +348,8 @@ public record GroupProblem(
             return state;
         }
 
-        public Console console() {
-            return console;
+        public GroupCondition condition() {
+            return condition;
         }
 
         public Check check() {

@@ -70,7 +70,7 @@ final class ConsoleCalls {
                 Optional.empty(),
                 1,
                 GroupAssessment.Options.DEFAULT,
-                sources.problems().explainer(""));
+                "");
         if (query.cluster().isEmpty() || query.brokerName().isEmpty()) {
             return CompletableFuture.completedFuture(said(400, "cluster and name are required"));
         }

@@ -45,7 +45,7 @@ final class ProblemJson {
         json.writeStringProperty("severity", noted.severity().code());
         json.writeNumberProperty("since", noted.sinceWallMs());
         json.writeStringProperty("effect", noted.reason().effect().name());
-        json.writeStringProperty("state", noted.reason().console().code());
+        json.writeStringProperty("state", noted.reason().condition().code());
         json.writeEndObject();
     }
 }

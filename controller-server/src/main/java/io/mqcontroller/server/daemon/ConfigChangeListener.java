@@ -21,6 +21,7 @@ final class ConfigChangeListener {
         live.whenChanged(changed -> {
             trusted.awaitUpdate();
             loop.changePolicy(policy(live));
+            loop.expectOneReplicaIn(live.groupsWithOneReplica());
             LOG.atInfo()
                     .addKeyValue("enableElectUncleanMaster", live.enableElectUncleanMaster())
                     .addKeyValue("notifyBrokerRoleChanged", live.notifyBrokerRoleChanged())

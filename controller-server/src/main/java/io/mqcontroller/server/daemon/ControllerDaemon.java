@@ -334,6 +334,7 @@ final class ControllerDaemon implements AutoCloseable {
                 controllerMetrics,
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 faults);
+        loop.expectOneReplicaIn(live.groupsWithOneReplica());
         controllerMetrics.watch(loop::view, loop::mailboxDepth, live::expectsOneReplica);
         controllerMetrics.watchConfiguration(live::decisiveValuesChecksum);
         new StateMetrics(metrics, loop::checkpoint);

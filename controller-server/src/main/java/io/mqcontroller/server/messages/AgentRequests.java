@@ -21,7 +21,6 @@ import io.mqcontroller.controller.api.ControllerService.SwitchOver;
 import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.api.HandOverReport;
 import io.mqcontroller.controller.api.KnownState;
-import io.mqcontroller.controller.api.ProblemExplainer;
 import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
@@ -318,7 +317,7 @@ public final class AgentRequests {
         return sent < 0 ? Long.MAX_VALUE : sent;
     }
 
-    public GroupQuery groupQuery(GroupsRequest request, ProblemExplainer explainer) throws BadRequestException {
+    public GroupQuery groupQuery(GroupsRequest request, String site) throws BadRequestException {
         AssessmentOptions options = request.getOptions();
         return new GroupQuery(
                 request.getCluster(),
@@ -326,7 +325,7 @@ public final class AgentRequests {
                 request.hasAfter() ? Optional.of(group(request.getAfter())) : Optional.empty(),
                 request.getLimit(),
                 new GroupAssessment.Options(maxLagBytes(options.getMaxLagBytes()), options.getMayLose()),
-                explainer);
+                site);
     }
 
     public Drain drain(DrainRequest request) throws BadRequestException {

@@ -96,8 +96,7 @@ public final class OperatorRequests {
                         .thenApply(
                                 inspection -> answer(OperatorReply.newBuilder().setNodeStatus(own.status(inspection))));
             case GROUPS ->
-                service.groups(requests.groupQuery(
-                                request.getGroups(), inspector.problems().explainer(own.httpSite())))
+                service.groups(requests.groupQuery(request.getGroups(), own.httpSite()))
                         .thenApply(reply -> Replies.of(
                                 reply,
                                 (frame, page) -> frame.setOperator(

@@ -115,8 +115,11 @@ final class OwnReports {
         inspector.quorum().ifPresent(reply::setQuorum);
         inspector.view().metadata().pause().map(StateMessages::of).ifPresent(reply::setPause);
         inspector.view().waiting().stream().map(StateMessages::of).forEach(reply::addWaiting);
-        reply.setWallMs(System.currentTimeMillis())
-                .setProblems(inspector.problems().get().summaryFor(httpSite()));
+        reply.setWallMs(System.currentTimeMillis()).setProblems(inspector.view().summary());
+        String site = httpSite();
+        reply.getProblemsBuilder()
+                .getWorstBuilderList()
+                .forEach(problem -> problem.setRunbook(site + problem.getRunbook()));
         inspection
                 .failed()
                 .forEach(check -> reply.addFailedChecks(

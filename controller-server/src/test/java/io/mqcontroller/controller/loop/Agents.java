@@ -66,6 +66,7 @@ final class Agents {
         HandOverReport handOver = HandOverReport.NONE;
         int knownEpoch;
         long registeredMs = 60_000;
+        long timeoutMs = LEASE_MS;
         boolean masterGone;
         boolean masterUnreachable;
         Candidacy candidacy = Candidacy.UNKNOWN;
@@ -131,7 +132,7 @@ final class Agents {
                     knownEpoch,
                     broker.maxOffset,
                     broker.maxOffset,
-                    LEASE_MS,
+                    timeoutMs,
                     broker.priority,
                     fenced ? AgentRole.FENCED : master ? AgentRole.MASTER : AgentRole.SLAVE,
                     claimedEpoch >= 0 ? claimedEpoch : group().masterEpoch(),

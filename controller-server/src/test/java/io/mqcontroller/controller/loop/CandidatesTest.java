@@ -2,15 +2,14 @@ package io.mqcontroller.controller.loop;
 
 import static io.mqcontroller.controller.loop.CoreHarness.ids;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.ControllerService.Drain;
 import io.mqcontroller.controller.api.ControllerService.ElectMaster;
 import io.mqcontroller.controller.api.ControllerService.Elected;
 import io.mqcontroller.controller.api.ControllerService.SwitchOver;
-import io.mqcontroller.controller.api.GroupProblems;
 import io.mqcontroller.controller.api.HandOverReport;
-import io.mqcontroller.controller.api.ReplicaProblem;
 import io.mqcontroller.controller.api.RoleView;
 import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.controller.decide.UncleanPolicy;
@@ -23,7 +22,6 @@ import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.Explanation.Why;
-import io.mqcontroller.controller.state.GroupProblem;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -409,17 +407,12 @@ class CandidatesTest {
         group(2);
         two.candidacy = new Candidacy(500, FLUSHED, 500, false, true);
         agents.pass(2_000);
-        GroupProblems problems = h.core.view().problems();
-        assertEquals(
-                List.of(GroupProblem.Reason.NO_OTHER_IN_SYNC),
-                problems.list().stream().map(GroupProblem::reason).toList());
-        assertEquals(
-                List.of(new ReplicaProblem(CoreHarness.key("g"), two.id(), ReplicaProblem.Kind.UNFIT)),
-                problems.replicas());
+        assertEquals("NO_OTHER_IN_SYNC", h.status("g").getProblem().getCode());
+        assertFalse(h.status("g").getReplicas(1).getCanTakeOver());
 
         one.candidacy = new Candidacy(0, FLUSHED, 500, false, true);
         agents.pass(2_000);
-        assertEquals(List.of(), h.core.view().problems().list());
+        assertEquals(List.of(), h.problems().getWorstList());
     }
 
     @Test

@@ -3,9 +3,8 @@ package io.mqcontroller.controller.loop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.controller.api.AgentsView;
+import io.mqcontroller.controller.api.ClusterTotals;
 import io.mqcontroller.controller.api.ControllerService.BrokerStarting;
-import io.mqcontroller.controller.api.SlaveView;
 import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.proto.controller.AgentStatus;
@@ -34,15 +33,12 @@ class CopyingReplicaTest {
 
     @Test
     void aCopyingSlaveIsConnectedAndItsLagFiresNoAlert() {
-        AgentsView view = viewWith(COPY);
+        ClusterTotals view = viewWith(COPY);
 
-        assertEquals(SlaveView.State.COPYING, view.everySlave().get(0).state());
+        assertEquals("COPYING", h.status("g").getReplicas(1).getState());
         assertEquals(
                 List.of(0L, 0L, 0L, 1L),
-                List.of(
-                        (long) view.slavesNotConnected(),
-                        view.longestLagBytes(),
-                        view.longestLagMs(),
+                List.of((long) view.slavesDisconnected(), view.longestLagBytes(), view.longestLagMs(), (long)
                         view.slavesCopying()));
         assertEquals(LagSource.CONNECTED, h.details("g").getReplicas(1).getLag().getSource());
         assertEquals(List.of(COPY), h.details("g").getReplicas(1).getWorkList());
@@ -50,12 +46,12 @@ class CopyingReplicaTest {
 
     @Test
     void aCopyThatHasStalledOrLostItsConnectionIsAFault() {
-        AgentsView stalled = viewWith(COPY.toBuilder().setStalled(true).build());
-        assertEquals(SlaveView.State.OUT_OF_SYNC, stalled.everySlave().get(0).state());
+        ClusterTotals stalled = viewWith(COPY.toBuilder().setStalled(true).build());
+        assertEquals("OUT_OF_SYNC", h.status("g").getReplicas(1).getState());
         assertTrue(stalled.longestLagBytes() > 1L << 39);
 
         master.status = AgentStatus.getDefaultInstance();
-        assertEquals(1, viewWith(COPY).slavesNotConnected());
+        assertEquals(1, viewWith(COPY).slavesDisconnected());
     }
 
     @Test
@@ -84,9 +80,9 @@ class CopyingReplicaTest {
         return report;
     }
 
-    private AgentsView viewWith(WorkProgress step) {
+    private ClusterTotals viewWith(WorkProgress step) {
         slave.status = AgentStatus.newBuilder().addWork(step).build();
         agents.pass(5_000);
-        return h.core.view().agents();
+        return h.core.view().totals();
     }
 }

@@ -12,7 +12,6 @@ import io.mqcontroller.controller.api.ControllerService.Heartbeat;
 import io.mqcontroller.controller.api.ControllerService.Register;
 import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.api.LeaseRefusal;
-import io.mqcontroller.controller.api.ProblemExplainer;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.api.RoleNotifier;
 import io.mqcontroller.controller.api.RoleView;
@@ -23,13 +22,12 @@ import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.controller.history.HistoryEvent;
 import io.mqcontroller.controller.history.HistorySink;
 import io.mqcontroller.controller.mastership.ControllerSettings;
-import io.mqcontroller.controller.reports.ProblemReport;
-import io.mqcontroller.controller.reports.ProblemReporter;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ElectionReason;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Refusal;
+import io.mqcontroller.proto.controller.GroupProblems;
 import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.raft.core.NodeId;
@@ -332,10 +330,7 @@ public final class CoreHarness {
 
     /** @param name empty: all groups */
     GroupsReply groups(String name, GroupAssessment.Options options) {
-        ProblemExplainer explainer = new ProblemReporter(core::view, group -> false, () -> nowMs).explainer("");
-        return ask(
-                        RequestHandler::groups,
-                        new ControllerService.GroupQuery("", name, Optional.empty(), 0, options, explainer))
+        return ask(RequestHandler::groups, new ControllerService.GroupQuery("", name, Optional.empty(), 0, options, ""))
                 .value();
     }
 
@@ -355,8 +350,13 @@ public final class CoreHarness {
     }
 
     /** The problems by the newest view. */
-    ProblemReport problems() {
-        return new ProblemReporter(core::view, group -> false, () -> nowMs).get();
+    GroupProblems problems() {
+        return core.view().summary();
+    }
+
+    /** The group in the newest view. */
+    GroupStatus status(String name) {
+        return core.view().groups().get(key(name));
     }
 
     /** Adds a broker that does not send heartbeats yet. */

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.ConnectionId;
-import io.mqcontroller.controller.api.ProblemExplainer;
 import io.mqcontroller.mqctl.InProcessMqctl;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.MemberPart;
@@ -47,7 +46,7 @@ final class CoreMqctl implements AutoCloseable {
                 reply.getOperatorBuilder()
                         .setGroups(h.groups(
                                 "",
-                                requests.groupQuery(request.getOperator().getGroups(), ProblemExplainer.NONE)
+                                requests.groupQuery(request.getOperator().getGroups(), "")
                                         .options()));
             } catch (BadRequestException e) {
                 throw new AssertionError(e);
@@ -59,7 +58,7 @@ final class CoreMqctl implements AutoCloseable {
                     .setOwnPart(MemberPart.VOTER)
                     .setRole(NodeRole.LEADER)
                     .setReady(true)
-                    .setProblems(h.problems().summary());
+                    .setProblems(h.problems());
         }
         return reply;
     }

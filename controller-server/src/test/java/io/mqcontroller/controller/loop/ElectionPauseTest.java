@@ -37,16 +37,13 @@ class ElectionPauseTest {
         pause(h, "g", 60_000).value();
         agents.pass(2_000);
         assertEquals(
-                "1 of 2 groups has automatic elections paused: g",
-                h.problems().summary().getText());
+                "1 of 2 groups has automatic elections paused: g", h.problems().getText());
         one.kill();
         other.kill();
         agents.pass(10_000);
         assertEquals(1, h.master("g"));
         assertEquals(2, h.master("other"));
-        assertEquals(
-                Reason.FAILOVER_PAUSED.name(),
-                h.problems().summary().getWorst(0).getCode());
+        assertEquals(Reason.FAILOVER_PAUSED.name(), h.problems().getWorst(0).getCode());
         assertTrue(h.electForNobody("g").message().contains("mqctl resume"));
         assertTrue(pause(h, "g", 0).value().changed());
         assertEquals(2, h.master("g"));

@@ -3,6 +3,7 @@ package io.mqcontroller.controller.loop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.Flapping;
 import io.mqcontroller.controller.loop.Agents.Agent;
@@ -44,7 +45,9 @@ class FlappingTest {
         assertEquals(
                 Explanation.Why.FLAPPING_BACKOFF.name(),
                 h.details("g").getTroubleReason().getCode());
-        assertEquals(List.of(CoreHarness.key("g")), h.core.view().problems().flapping());
+        assertEquals(1, h.core.view().totals().groupsFlapping());
+        assertTrue(h.status("g").getRisksList().stream()
+                .anyMatch(risk -> risk.getCode().equals("FLAPPING")));
         two.broker.beating = true;
         agents.pass(5_000);
         assertEquals(epoch, h.group("g").masterEpoch());

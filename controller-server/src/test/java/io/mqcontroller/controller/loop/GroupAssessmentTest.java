@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.ControllerService.Elected;
-import io.mqcontroller.controller.api.GroupsOverview;
-import io.mqcontroller.controller.api.GroupsOverview.Takeover;
 import io.mqcontroller.controller.api.HandOverOrder;
 import io.mqcontroller.controller.api.HandOverReport;
 import io.mqcontroller.controller.api.KnownState;
@@ -20,10 +18,8 @@ import io.mqcontroller.controller.state.SyncStateSet;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.LogComparison;
 import io.mqcontroller.proto.controller.LogState;
-import io.mqcontroller.server.messages.BrokersAnswers;
-import java.util.ArrayList;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
@@ -236,25 +232,19 @@ class GroupAssessmentTest {
                 .build();
         agents.pass(2_000);
         ctl.expect(0, "group list -o json", "\"state\" : \"degraded\"");
-        assertEquals("DAMAGED_LOG", h.problems().summary().getCode());
+        assertEquals("DAMAGED_LOG", h.problems().getCode());
     }
 
     @Test
-    void aFollowersConsoleGetsTheAssessmentOfEachReplica() {
+    void theViewHasTheAssessmentOfEachReplica() {
         two.unfit = "its disk is full";
         one.report(2, 1, List.of());
         agents.pass(2_000);
-        GroupsOverview bare = new GroupsOverview(h.core.state().metadata(), true, 1, Optional.empty(), Map.of());
-        List<GroupsOverview> led = new ArrayList<>();
-        h.deliver(new ControllerEvent.LivesWanted(List.of(h.group("g")), lives -> led.add(bare.withLives(lives))));
-
-        GroupsOverview told = BrokersAnswers.read(BrokersAnswers.of(led.get(0), h.core.view(), h.problems()))
-                .complete(bare);
+        List<ReplicaStatus> replicas = h.status("g").getReplicasList();
         assertEquals(
-                List.of(new Takeover(false, false, 2), new Takeover(true, true, 2), new Takeover(false, true, 2)),
-                told.livesOf(h.group("g")).values().stream()
-                        .map(GroupsOverview.Life::takeover)
-                        .toList());
+                List.of(false, false, true),
+                replicas.stream().map(ReplicaStatus::getCanTakeOver).toList());
+        assertTrue(replicas.stream().noneMatch(ReplicaStatus::getSwitchoverTarget), "no slave is connected");
     }
 
     @Test

@@ -4,27 +4,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.controller.reports.ProblemReport;
-import io.mqcontroller.controller.reports.ProblemReporter;
 import io.mqcontroller.proto.controller.GroupProblem;
+import io.mqcontroller.proto.controller.GroupProblems;
 import io.mqcontroller.proto.controller.ProblemStep;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests what operators are told of groups that are not well. */
 class GroupProblemsTest {
-    private static final long MIDNIGHT = 1_700_000_000_000L;
-
     private final CoreHarness h = CoreHarness.leading();
-    private final Set<String> expectingOne = new HashSet<>();
-    private final ProblemReporter reporter = new ProblemReporter(
-            h.core::view, group -> expectingOne.contains(group.brokerName()), () -> MIDNIGHT + h.nowMs);
 
-    private ProblemReport report() {
+    private GroupProblems report() {
         h.pass(1_100);
-        return reporter.get();
+        return h.problems();
+    }
+
+    private void expectOneReplicaIn(String name) {
+        h.deliver(new ControllerEvent.OneReplicaExpected(List.of(name)));
     }
 
     private static List<String> commands(GroupProblem problem) {
@@ -36,12 +32,12 @@ class GroupProblemsTest {
 
     @Test
     void groupsThatAreWellAreNoProblem() {
-        assertEquals("No group has registered yet", report().summary().getText());
+        assertEquals("No group has registered yet", report().getText());
         h.group("a", 2);
-        assertEquals("The only group is ok", report().summary().getText());
+        assertEquals("The only group is ok", report().getText());
         h.group("b", 2);
-        assertEquals("All 2 groups are ok", report().summary().getText());
-        assertEquals("ALL_WELL", report().summary().getCode());
+        assertEquals("All 2 groups are ok", report().getText());
+        assertEquals("ALL_WELL", report().getCode());
     }
 
     @Test
@@ -55,19 +51,17 @@ class GroupProblemsTest {
         long diedAtMs = h.nowMs;
         h.pass(60_000);
 
-        ProblemReport report = report();
+        GroupProblems report = report();
 
-        assertEquals("1 of 2 groups accepts no writes: a", report.summary().getText());
-        assertEquals("NO_WRITES", report.summary().getCode());
-        assertEquals(1, report.summary().getCritical());
-        assertEquals(1, report.summary().getInfo());
-        assertTrue(Math.abs(report.summary().getSinceWallMs() - MIDNIGHT - diedAtMs) <= 2_000, report.toString());
+        assertEquals("1 of 2 groups accepts no writes: a", report.getText());
+        assertEquals("NO_WRITES", report.getCode());
+        assertEquals(1, report.getCritical());
+        assertEquals(1, report.getInfo());
+        assertTrue(Math.abs(report.getSinceWallMs() - diedAtMs) <= 2_000, report.toString());
         assertEquals(
                 List.of("NO_MASTER", "REPLICA_DEAD"),
-                report.summary().getWorstList().stream()
-                        .map(GroupProblem::getCode)
-                        .toList());
-        GroupProblem worst = report.summary().getWorst(0);
+                report.getWorstList().stream().map(GroupProblem::getCode).toList());
+        GroupProblem worst = report.getWorst(0);
         assertTrue(worst.getText().contains("replica 1 is down"), worst.getText());
         assertEquals("/runbooks/BrokerGroupWithoutMaster", worst.getRunbook());
         assertEquals(
@@ -86,7 +80,7 @@ class GroupProblemsTest {
         h.start(h.broker("a", 2));
         h.pass(15_000);
 
-        GroupProblem problem = report().summary().getWorst(0);
+        GroupProblem problem = report().getWorst(0);
 
         assertEquals("NO_MASTER", problem.getCode());
         assertEquals(
@@ -102,39 +96,37 @@ class GroupProblemsTest {
     @Test
     void sinceWhenIsKeptWhileTheEffectLastsAlsoUnderTheNextLeader() {
         h.group("a", 1);
-        expectingOne.add("a");
+        expectOneReplicaIn("a");
         h.kill(h.broker("a", 1));
         h.pass(30_000);
-        long since = report().summary().getSinceWallMs();
+        long since = report().getSinceWallMs();
 
         h.follow(CoreHarness.OTHER);
         h.pass(5_000);
         h.lead(9);
         h.pass(30_000);
 
-        assertEquals("NO_WRITES", report().summary().getCode());
-        assertEquals(since, report().summary().getSinceWallMs());
+        assertEquals("NO_WRITES", report().getCode());
+        assertEquals(since, report().getSinceWallMs());
     }
 
     @Test
     void aSingleReplicaIsAProblemUnlessItIsMeantSo() {
         h.group("a", 1);
-        assertEquals(
-                "1 of 1 group has no replica that could take over: a",
-                report().summary().getText());
-        assertTrue(commands(report().summary().getWorst(0)).contains("mqctl group expect C/a --replicas 1"));
+        assertEquals("1 of 1 group has no replica that could take over: a", report().getText());
+        assertTrue(commands(report().getWorst(0)).contains("mqctl group expect C/a --replicas 1"));
 
-        expectingOne.add("a");
+        expectOneReplicaIn("a");
 
-        assertEquals("ALL_WELL", report().summary().getCode());
-        assertEquals(List.of(), report().summary().getWorstList());
+        assertEquals("ALL_WELL", report().getCode());
+        assertEquals(List.of(), report().getWorstList());
     }
 
     @Test
-    void nothingIsWorkedOutTwiceForOneView() {
+    void anUnchangedSummaryIsReused() {
         h.group("a", 1);
-        ProblemReport report = report();
-        assertSame(report, reporter.get());
+        GroupProblems report = report();
+        assertSame(report, report());
     }
 
     @Test
@@ -142,6 +134,6 @@ class GroupProblemsTest {
         h.group("a $(reboot)'", 1);
         assertEquals(
                 "mqctl group describe 'C/a $(reboot)'\\'''",
-                commands(report().summary().getWorst(0)).get(0));
+                commands(report().getWorst(0)).get(0));
     }
 }

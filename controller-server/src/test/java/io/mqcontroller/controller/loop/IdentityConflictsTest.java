@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerService.Register;
-import io.mqcontroller.controller.api.ReplicaProblem;
 import io.mqcontroller.controller.api.RoleView;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.loop.CoreHarness.Broker;
@@ -82,9 +81,7 @@ class IdentityConflictsTest {
         assertEquals(List.of(copy.broker.address), h.details("g").getReplicas(1).getRejectedCopiesList());
         assertEquals(
                 Reason.IDENTITY_CONFLICT.name(), h.details("g").getProblem().getCode());
-        assertEquals(
-                List.of(new ReplicaProblem(CoreHarness.key("g"), slave.id(), ReplicaProblem.Kind.IDENTITY_CONFLICT)),
-                h.core.view().problems().replicas());
+        assertEquals(List.of(copy.broker.address), h.status("g").getReplicas(1).getRejectedCopiesList());
         agents.pass(31_000);
         assertFalse(h.details("g").hasProblem());
     }

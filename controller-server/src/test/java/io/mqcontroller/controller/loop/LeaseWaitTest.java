@@ -230,7 +230,7 @@ class LeaseWaitTest extends LeaseScenario {
         h.start(h.broker("g", 2));
         agents.inSync("g", 1, 2);
         agents.pass(1_500);
-        assertEquals(1, h.core.view().groupsMixed());
+        assertEquals(1, h.core.view().totals().groupsMixed());
         master.beat();
         master.kill();
         isReplacedOnlyWhenTheLeaseIsOver(TWO);

@@ -107,7 +107,7 @@ class MessageLossTest {
         assertEquals(5_900_000, h.details("g").getLost().getBytes());
         assertEquals(
                 "1 of 1 group has lost 364 messages that may have been acknowledged: g",
-                h.problems().summary().getText());
+                h.problems().getText());
     }
 
     @Test
@@ -115,7 +115,7 @@ class MessageLossTest {
         write(9_000, 1_000);
         failOver(1_000);
         assertEquals(8_000, onlyLoss().bytes());
-        assertEquals("LOST_MESSAGES", h.problems().summary().getCode());
+        assertEquals("LOST_MESSAGES", h.problems().getCode());
         assertEquals(
                 Reason.NO_OTHER_IN_SYNC.name(),
                 h.details("g").getReplicaProblem().getCode());
@@ -126,7 +126,7 @@ class MessageLossTest {
                 onlyLoss().text());
         assertEquals(
                 "1 of 1 group has lost 364 messages that may have been acknowledged: g",
-                h.problems().summary().getText());
+                h.problems().getText());
 
         report(Tails.of("t", Acknowledged.POSSIBLE, Truncation.State.OPEN, 300));
         assertEquals(64, onlyLoss().lostMessages());
@@ -135,7 +135,7 @@ class MessageLossTest {
         report(Tails.of("t", Acknowledged.POSSIBLE, Truncation.State.RESENT, 364));
         assertEquals(State.RECOVERED, onlyLoss().state());
         assertEquals(1, h.events(Kind.LOSS_RESOLVED).size());
-        assertEquals(0, h.problems().summary().getCritical());
+        assertEquals(0, h.problems().getCritical());
         report();
         assertEquals(List.of(), h.group("g").losses());
     }

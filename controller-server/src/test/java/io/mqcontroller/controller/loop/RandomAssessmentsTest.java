@@ -13,7 +13,6 @@ import io.mqcontroller.controller.decide.InSyncFirstPolicy;
 import io.mqcontroller.controller.decide.UncleanPolicy;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.loop.CoreHarness.Answer;
-import io.mqcontroller.controller.reports.ProblemReport;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
@@ -137,10 +136,9 @@ class RandomAssessmentsTest {
             String json = s.ctl.run("group list -o json").text();
             assertTrue(json.contains("\"acceptsWrites\" : " + writable), json);
             assertEquals(writable, !json.contains("\"state\" : \"no_master\""), json);
-            // The metrics and the console's rows show this report, for which most groups skip the assessment.
-            Optional<GroupProblem.Reason> reported = s.h.problems().groups().values().stream()
-                    .map(ProblemReport.Noted::reason)
-                    .findFirst();
+            // The metrics and the console's rows show the periodic status.
+            Optional<GroupProblem.Reason> reported =
+                    GroupProblem.Reason.of(s.h.status("g").getProblem().getCode());
             assertEquals(
                     s.h.details("g").getAssessment().getProblemsList().stream()
                             .map(GroupProblem.Reason::valueOf)

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.KnownState;
-import io.mqcontroller.controller.api.ReplicaProblem;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupProblem.Reason;
@@ -124,8 +123,7 @@ class RecordCorrectionsTest {
         all.get(0).known = new KnownState(h.group("g").master(), 1, h.group("g").syncStateSet(), true);
         agents.pass(2_000);
         assertEquals(
-                Reason.MASTER_NOT_CONFIRMED,
-                h.core.view().problems().list().get(0).reason());
+                Reason.MASTER_NOT_CONFIRMED.name(), h.status("g").getProblem().getCode());
     }
 
     @Test
@@ -139,8 +137,6 @@ class RecordCorrectionsTest {
         assertEquals(
                 UnfitCode.UNFIT_NO_ACCESS_TO_MASTER,
                 h.details("g").getReplicas(1).getUnfitCode());
-        assertEquals(
-                List.of(new ReplicaProblem(CoreHarness.key("g"), new BrokerId(2), ReplicaProblem.Kind.UNFIT)),
-                h.core.view().problems().replicas());
+        assertFalse(h.status("g").getReplicas(1).getCanTakeOver());
     }
 }

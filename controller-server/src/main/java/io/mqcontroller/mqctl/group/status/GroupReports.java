@@ -58,7 +58,7 @@ public final class GroupReports {
     private static Tone tone(State state) {
         return switch (state) {
             case OK -> Tone.GOOD;
-            case DEGRADED, NEW -> Tone.WARNING;
+            case DEGRADED, NEW, UNKNOWN -> Tone.WARNING;
             case NO_MASTER -> Tone.BAD;
         };
     }

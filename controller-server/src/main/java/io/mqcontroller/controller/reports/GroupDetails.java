@@ -4,7 +4,6 @@ import static io.mqcontroller.controller.reports.StateMessages.id;
 import static io.mqcontroller.controller.reports.StateMessages.ids;
 
 import io.mqcontroller.controller.api.ControllerService.GroupQuery;
-import io.mqcontroller.controller.api.Flapping;
 import io.mqcontroller.controller.api.SlaveLag;
 import io.mqcontroller.controller.decide.Candidates;
 import io.mqcontroller.controller.decide.Decision;
@@ -13,7 +12,6 @@ import io.mqcontroller.controller.decide.ElectionPolicy.Ballot;
 import io.mqcontroller.controller.decide.EligibilityReport;
 import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.decide.LossAccounting;
-import io.mqcontroller.controller.decide.Quorum;
 import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.LivenessDetails;
 import io.mqcontroller.controller.liveness.LoopClock;
@@ -23,22 +21,18 @@ import io.mqcontroller.controller.mastership.Elections;
 import io.mqcontroller.controller.mastership.GroupAssessor;
 import io.mqcontroller.controller.mastership.LogContradictions;
 import io.mqcontroller.controller.mastership.MasterLeases;
+import io.mqcontroller.controller.reports.GroupStatusBuilder.Judged;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.Explanation;
 import io.mqcontroller.controller.state.Explanation.Why;
-import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
-import io.mqcontroller.controller.state.GroupProblem;
 import io.mqcontroller.controller.state.Lifecycle;
 import io.mqcontroller.controller.state.LivenessView;
-import io.mqcontroller.controller.state.LossTotal;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.controller.state.ReplicaReport;
-import io.mqcontroller.controller.state.Unfitness;
-import io.mqcontroller.proto.controller.AgentRole;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.Assessment;
 import io.mqcontroller.proto.controller.ElectionForecast;
@@ -46,15 +40,19 @@ import io.mqcontroller.proto.controller.Eligibility;
 import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.ReplicaStatus;
-import io.mqcontroller.proto.controller.UnfitCode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
 
-/** Builds the report of each group for operators: its details, and what keeps replicas from being master or in sync. */
-public final class GroupInspection {
+/**
+ * Answers a request for groups. It adds to each group's status what only operators need, and what changes every second: the problems
+ * in words, the forecasts of elections and switchovers, offsets, ages and the agents' measurements.
+ */
+@NullMarked
+public final class GroupDetails {
     static final int MAX_PAGE = 500;
 
     private final LoopClock clock;
@@ -65,10 +63,11 @@ public final class GroupInspection {
     private final GroupAssessor assessor;
     private final LogContradictions logs;
     private final SlaveLags lags;
-    private final GroupProblemFinder problems;
-    private final Supplier<Quorum> quorum;
+    private final GroupReader reader;
+    private final GroupStatusBuilder builder;
+    private final ViewRefresh view;
 
-    public GroupInspection(
+    public GroupDetails(
             LoopClock clock,
             ReplicaLiveness liveness,
             Elections elections,
@@ -77,8 +76,9 @@ public final class GroupInspection {
             GroupAssessor assessor,
             LogContradictions logs,
             SlaveLags lags,
-            GroupProblemFinder problems,
-            Supplier<Quorum> quorum) {
+            GroupReader reader,
+            GroupStatusBuilder builder,
+            ViewRefresh view) {
         this.clock = clock;
         this.liveness = liveness;
         this.elections = elections;
@@ -87,13 +87,14 @@ public final class GroupInspection {
         this.assessor = assessor;
         this.logs = logs;
         this.lags = lags;
-        this.problems = problems;
-        this.quorum = quorum;
+        this.reader = reader;
+        this.builder = builder;
+        this.view = view;
     }
 
     public GroupsReply page(ClusterMetadata state, GroupQuery query) {
         int limit = query.limit() <= 0 ? MAX_PAGE : Math.min(query.limit(), MAX_PAGE);
-        problems.refreshCopies();
+        reader.readCluster();
         List<BrokerGroup> found = new ArrayList<>();
         for (BrokerGroup group : candidates(state, query)) {
             if (found.size() > limit) {
@@ -153,16 +154,12 @@ public final class GroupInspection {
         return unfit.isEmpty() ? logs.whyNotInSync(group, id) : Explanation.of(Why.AGENT_SAYS, unfit, "text", unfit);
     }
 
-    private Assessment.Builder verdicts(GroupAssessment assessment, GroupAssessment.Options options) {
+    private void addForecasts(Assessment.Builder message, GroupAssessment assessment, GroupAssessment.Options options) {
         BrokerGroup group = assessment.group();
-        Assessment.Builder message = Assessment.newBuilder()
-                .setAcceptsWrites(assessment.acceptsWrites())
-                .addAllSuccessors(ids(assessment.successors(options)))
+        message.addAllSuccessors(ids(assessment.successors(options)))
                 .setUncleanSuccessor(id(assessment.uncleanSuccessor()))
                 .addAllStoppedWithEverything(ids(new Candidates(group, assessment.live()).stoppedWithEverything()))
                 .setOpenElection(election(assessment, Optional.empty(), false));
-        problems.findings(assessment)
-                .forEach(finding -> message.addProblems(finding.reason().name()));
         for (BrokerId id : group.replicas().keySet()) {
             message.putReplicas(
                     id.value(),
@@ -172,7 +169,6 @@ public final class GroupInspection {
                             .setElection(election(assessment, Optional.of(id), options.mayLose()))
                             .build());
         }
-        return message;
     }
 
     private ElectionForecast.Builder election(GroupAssessment assessment, Optional<BrokerId> target, boolean mayLose) {
@@ -219,58 +215,49 @@ public final class GroupInspection {
     }
 
     private GroupStatus.Builder details(BrokerGroup group, ClusterMetadata state, GroupQuery query) {
+        GroupInputs inputs = reader.read(group, state).inputs();
+        Optional<Judged> last = view.lastOf(group.key());
+        // A list saves time with the statuses that are still valid. Tools act on a single group, so that is always
+        // judged again.
+        Judged judged = last.filter(
+                        known -> query.brokerName().isEmpty() && known.inputs().equals(inputs))
+                .orElseGet(() -> builder.build(inputs, last));
         GroupAssessment assessment = assessor.assess(group);
         Explanation trouble = whyNoMaster(group, assessment.live());
-        GroupStatus.Builder message = GroupStatus.newBuilder()
-                .setGroup(StateMessages.of(group.key()))
-                .setMaster(id(group.master()))
-                .setMasterEpoch(group.masterEpoch())
-                .addAllSyncStateSet(ids(group.syncStateSet().members()))
-                .setSyncStateSetEpoch(group.syncStateSet().epoch())
-                .setEverElected(group.everElected())
+        GroupStatus.Builder message = judged.status().toBuilder()
                 .setLeaseLeftMs(leases.leftMs(group, clock.nowMs()))
                 .setLeaseGivenBack(leases.table().isGivenBack(group))
                 .setTrouble(trouble.text())
                 .setTroubleReason(StateMessages.of(trouble))
-                .setAssessment(verdicts(assessment, query.options()));
-        group.replicas().values().forEach(replica -> message.addReplicas(details(assessment, replica)));
-        group.losses().forEach(loss -> message.addLosses(StateMessages.of(loss)));
-        state.pauseOf(group).map(StateMessages::of).ifPresent(message::setPause);
-        LossTotal.of(group.losses()).map(StateMessages::of).ifPresent(message::setLost);
-        SurvivalMessages.fill(
-                message, assessment, id -> liveness.sourceOf(new ReplicaKey(group.key(), id)), quorum.get());
-        Flapping flapping = elections.flappingOf(group.key());
-        if (flapping.elections() > 0) {
-            message.setFlapping(StateMessages.of(flapping));
+                .clearReplicas();
+        addForecasts(message.getAssessmentBuilder(), assessment, query.options());
+        judged.status().getReplicasList().forEach(replica -> message.addReplicas(details(assessment, replica)));
+        if (message.hasProblem()) {
+            message.setProblem(builder.explain(judged, message.getProblem(), query.site()));
         }
-        Lifecycle lifecycle = state.lifecycleOf(group.key());
-        if (lifecycle.phase() != Lifecycle.Phase.SERVING) {
-            message.setLifecycle(StateMessages.of(group.key(), lifecycle));
+        if (message.hasReplicaProblem()) {
+            boolean isWorst = message.getReplicaProblem()
+                    .getCode()
+                    .equals(message.getProblem().getCode());
+            message.setReplicaProblem(
+                    isWorst
+                            ? message.getProblem()
+                            : builder.explain(judged, message.getReplicaProblem(), query.site()));
         }
-        Optional<GroupProblem> worst = problems.find(group, clock.nowMs());
-        worst.flatMap(query.explainer()::explain).ifPresent(message::setProblem);
-        worst.flatMap(GroupProblem::ofReplicas)
-                .flatMap(query.explainer()::explain)
-                .ifPresent(message::setReplicaProblem);
         return message;
     }
 
-    private ReplicaStatus.Builder details(GroupAssessment assessment, Replica replica) {
+    private ReplicaStatus.Builder details(GroupAssessment assessment, ReplicaStatus status) {
         BrokerGroup group = assessment.group();
-        BrokerId id = replica.id();
+        BrokerId id = new BrokerId(status.getBrokerId());
+        Replica replica = Objects.requireNonNull(group.replicas().get(id));
         ReplicaKey key = new ReplicaKey(group.key(), id);
         ReplicaReport report = assessment.live().of(id);
         LivenessDetails life = liveness.lifeOf(key);
         Explanation notElectable = assessment.whyNotElectable(id);
-        Optional<Unfitness> unfitness = assessment.unfitnessOf(id);
-        String unfit = Unfitness.textOf(unfitness);
-        Explanation notInSync = whyNotInSync(group, id, report.alive(), unfit);
-        ReplicaStatus.Builder message = ReplicaStatus.newBuilder()
-                .setBrokerId(id.value())
-                .setAddress(replica.address())
+        Explanation notInSync = whyNotInSync(group, id, report.alive(), status.getUnfit());
+        ReplicaStatus.Builder message = status.toBuilder()
                 .setHaAddress(life.haAddress())
-                .setAgent(replica.agent())
-                .setAlive(report.alive())
                 .setSilentMs(report.silentMs())
                 .setTimeoutMs(life.timeoutMs())
                 .setLastEpoch(report.epoch())
@@ -278,26 +265,18 @@ public final class GroupInspection {
                 .setKnownMaxOffset(LossAccounting.knownEnd(replica, report))
                 .setConfirmOffset(life.confirmOffset())
                 .setPriority(report.priority())
-                .setLearner(report.fitness() == Fitness.LEARNER)
-                .setZone(liveness.zoneOf(key))
                 .setNotElectable(notElectable.text())
                 .setNotElectableReason(StateMessages.of(notElectable))
                 .setNotInSync(notInSync.text())
                 .setNotInSyncReason(StateMessages.of(notInSync))
-                .addAllRejectedCopies(problems.copiesOf(key))
-                .setUnfit(unfit)
-                .setDrained(replica.drained())
-                .setDrainedAtWallMs(replica.drainedAtWallMs())
-                .setLacksBacklog(assessment.lacksBacklog(id))
-                .setLag(StateMessages.of(group.isMaster(id) ? SlaveLag.UNKNOWN : lags.of(group, id, clock.nowMs())));
-        unfitness.ifPresent(cause -> message.setUnfitCode(UnfitCode.valueOf("UNFIT_" + cause.code())));
+                .setLag(StateMessages.of(group.isMaster(id) ? SlaveLag.UNKNOWN : lags.of(group, id, clock.nowMs())))
+                .setLeaseRemainingMs(agents.leaseRemainingMs(key));
         if (report.alive() && agents.registeredMs(key) > 0) {
             message.setRegisteredMs(agents.registeredMs(key) + report.silentMs());
         }
         StateMessages.ifKnown(report.candidacy().minOffset(), message::setMinOffset);
         life.through().forEach(node -> message.addHeardThrough(node.value()));
-        agents.roleOf(key).ifPresent(role -> message.setRole(AgentRole.valueOf(role.name())));
-        agents.of(key).ifPresent(status -> addStatus(message, status));
+        addMeasurements(message, agents.withoutLease(key));
         assessment.health().clockSkewMs(id).ifPresent(message::setClockSkewMs);
         if (!report.alive()) {
             message.clearWork();
@@ -313,20 +292,13 @@ public final class GroupInspection {
         return message;
     }
 
-    private static void addStatus(ReplicaStatus.Builder message, AgentStatus status) {
-        message.setLeaseRemainingMs(status.getLeaseRemainingMs())
-                .setFencings(status.getFencings())
+    private static void addMeasurements(ReplicaStatus.Builder message, AgentStatus status) {
+        message.setFencings(status.getFencings())
                 .setServesTruncations(message.getAlive() && status.hasTruncations())
-                .setBrokerVersion(status.getBrokerVersion())
-                .setBrokerVersionWarning(status.getBrokerVersionWarning())
-                .setCertificateExpiryMs(status.getCertificateExpiryMs())
                 .setCutOff(status.getCutOff())
                 .addAllWork(status.getWorkList());
         if (status.hasHealth()) {
             message.setHealth(status.getHealth());
-        }
-        if (status.hasDurability()) {
-            message.setDurability(status.getDurability());
         }
         if (status.hasLogComparison()) {
             message.setLogComparison(status.getLogComparison());

@@ -1,0 +1,33 @@
+package io.mqcontroller.controller.liveness;
+
+import io.mqcontroller.controller.api.AgentRole;
+import io.mqcontroller.controller.state.Unfitness;
+import io.mqcontroller.proto.controller.CompanionState;
+import io.mqcontroller.proto.controller.DurabilitySettings;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Holds the part of an agent's newest heartbeat that stays equal while nothing happens to its broker, however busy that is.
+ *
+ * @param writableEpoch the masterEpoch under which its broker accepts writes, or -1
+ * @param durability empty if it does not report its settings
+ * @param hasFindings whether one of its measurements or checks has found something, or its clock differs
+ */
+@NullMarked
+public record AgentCondition(
+        AgentRole role,
+        int writableEpoch,
+        boolean handsOver,
+        Optional<Unfitness> unfit,
+        Optional<DurabilitySettings> durability,
+        boolean storeRejects,
+        boolean diskNearlyFull,
+        boolean logDamaged,
+        boolean hasFindings,
+        boolean clientsWithoutTls,
+        boolean clientsWithFailoverBug,
+        CompanionState companion,
+        String brokerVersion,
+        String brokerVersionWarning,
+        long certificateExpiryMs) {}

@@ -1,5 +1,5 @@
 # Alert rules for each slave, under the metric names that guides to RocketMQ's master/slave mode use.
-# They need metricsApacheNames=true. Only the controllers' leader has these series.
+# Only the controllers' leader has these series: for the 500 most troubled groups, or for all with metricsApacheNames=true.
 # SlaveDelayed, SlaveFarBehind and SlaveNotRunning in rules.yml cover the same faults, so loading both files duplicates alerts.
 groups:
   - name: rocketmq-slaves

@@ -220,7 +220,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: A slave lags its master by {{ $value | humanizeDuration }}
-          description: Run mqctl group describe GROUP to see the lag of each slave. With metricsPerBroker=true, see mqcontroller_slave_lag_seconds.
+          description: Query rocketmq_ha_time_diff to find the slave, and run mqctl group describe GROUP for its details.
           runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/SlaveDelayed.md'
       - alert: SlaveFarBehind
         # 10 MB is about 10,000 messages of 1 KB.
@@ -229,7 +229,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: A slave lags its master by {{ $value | humanize1024 }}B
-          description: Run mqctl group describe GROUP to see the lag of each slave. With metricsPerBroker=true, see mqcontroller_slave_lag_bytes.
+          description: Query rocketmq_ha_unsync_messages to find the slave, and run mqctl group describe GROUP for its details.
           runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/SlaveFarBehind.md'
       - alert: SlaveNotRunning
         expr: max(mqcontroller_slaves_disconnected) > 0
@@ -237,7 +237,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Slaves without a replication connection to their master: {{ $value }}"
-          description: Run mqctl group list --troubled to find their groups. With metricsPerBroker=true, see mqcontroller_slave_connected.
+          description: Query rocketmq_broker_status to find them, or run mqctl group list --troubled.
           runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/SlaveNotRunning.md'
       - alert: LogDamaged
         # A repair usually takes seconds, so the series stays for an hour after the last difference.
@@ -311,6 +311,15 @@ groups:
           summary: Replica {{ $labels.broker_id }} of {{ $labels.cluster }}/{{ $labels.broker_name }} is in sync, but unfit to become master
           description: Run mqctl group describe {{ $labels.broker_name }} to see the cause.
           runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/SlaveUnfit.md'
+      - alert: CompanionNotReady
+        # A companion needs a while to start, and a broker replaces one that has exited within a minute.
+        expr: max by (cluster, broker_name) (mqcontroller_group_risk{reason="COMPANION_NOT_READY"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: The companion of a broker of {{ $labels.cluster }}/{{ $labels.broker_name }} is not ready
+          description: If that broker is killed or hangs as master, the failover is slower, and sends can fail. Run mqctl group describe {{ $labels.broker_name }} to find the replica, and read its companion.log.
+          runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/CompanionNotReady.md'
       - alert: ReplicaDead
         expr: max(mqcontroller_replicas) - max(mqcontroller_replicas_alive) > 0
         for: 5m

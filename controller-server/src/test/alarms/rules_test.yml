@@ -619,7 +619,7 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations:
               summary: "A slave lags its master by 10s"
-              description: "Run mqctl group describe GROUP to see the lag of each slave. With metricsPerBroker=true, see mqcontroller_slave_lag_seconds."
+              description: "Query rocketmq_ha_time_diff to find the slave, and run mqctl group describe GROUP for its details."
               runbook_url: "docs/runbooks/SlaveDelayed.md"
   - name: SlaveDelayed does not fire
     interval: 1m
@@ -640,7 +640,7 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations:
               summary: "A slave lags its master by 47.68MiB"
-              description: "Run mqctl group describe GROUP to see the lag of each slave. With metricsPerBroker=true, see mqcontroller_slave_lag_bytes."
+              description: "Query rocketmq_ha_unsync_messages to find the slave, and run mqctl group describe GROUP for its details."
               runbook_url: "docs/runbooks/SlaveFarBehind.md"
   - name: SlaveFarBehind does not fire
     interval: 1m
@@ -661,7 +661,7 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations:
               summary: "Slaves without a replication connection to their master: 1"
-              description: "Run mqctl group list --troubled to find their groups. With metricsPerBroker=true, see mqcontroller_slave_connected."
+              description: "Query rocketmq_broker_status to find them, or run mqctl group list --troubled."
               runbook_url: "docs/runbooks/SlaveNotRunning.md"
   - name: SlaveNotRunning does not fire
     interval: 1m
@@ -867,6 +867,28 @@ tests:
     alert_rule_test:
       - eval_time: 6m
         alertname: SlaveUnfit
+        exp_alerts: []
+  - name: CompanionNotReady fires
+    interval: 1m
+    input_series:
+      - {series: 'mqcontroller_group_risk{instance="n0",cluster="C",broker_name="broker-a",reason="COMPANION_NOT_READY"}', values: '1x10'}
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: CompanionNotReady
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: C, broker_name: broker-a}
+            exp_annotations:
+              summary: "The companion of a broker of C/broker-a is not ready"
+              description: "If that broker is killed or hangs as master, the failover is slower, and sends can fail. Run mqctl group describe broker-a to find the replica, and read its companion.log."
+              runbook_url: "docs/runbooks/CompanionNotReady.md"
+  - name: CompanionNotReady ignores a start, and other risks
+    interval: 1m
+    input_series:
+      - {series: 'mqcontroller_group_risk{instance="n0",cluster="C",broker_name="broker-a",reason="COMPANION_NOT_READY"}', values: '1 1 1 stale'}
+      - {series: 'mqcontroller_group_risk{instance="n0",cluster="C",broker_name="broker-a",reason="SHARED_MACHINE"}', values: '1x10'}
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: CompanionNotReady
         exp_alerts: []
   - name: ReplicaDead fires
     interval: 1m

@@ -156,15 +156,15 @@ public final class Settings {
             ValueType.flag(),
             "false",
             LOCAL,
-            "Whether /metrics reports the lag of each slave (up to three series each) in addition to"
-                    + " totals and maximums.");
+            "Whether /metrics also has the mqcontroller_slave_* metrics for each slave of all groups, up to"
+                    + " three series each.");
     public static final Setting<Boolean> METRICS_APACHE_NAMES = KEYS.add(
             "metricsApacheNames",
             ValueType.flag(),
             "false",
             LOCAL,
-            "Whether /metrics also exports the metrics of RocketMQ's controller under their names, with series"
-                    + " for each group and slave.");
+            "Whether /metrics also exports the metrics of RocketMQ's controller under their names. These and the"
+                    + " rocketmq_* metrics then cover all groups, instead of 500.");
     public static final Setting<Long> ELECTION_TIMEOUT = KEYS.add(
             "raftElectionTimeoutMs",
             ValueType.number(50, 60_000, "ms"),

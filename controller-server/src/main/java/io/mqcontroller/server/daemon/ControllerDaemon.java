@@ -14,6 +14,7 @@ import io.mqcontroller.controller.mastership.ControllerSettings;
 import io.mqcontroller.controller.reports.ProblemReporter;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.core.RaftStatus;
+import io.mqcontroller.raft.core.RoleName;
 import io.mqcontroller.raft.log.DiskReserve;
 import io.mqcontroller.raft.log.SelfRepairingLogStore;
 import io.mqcontroller.raft.node.FaultHandler;
@@ -31,20 +32,15 @@ import io.mqcontroller.server.http.HealthCheck;
 import io.mqcontroller.server.members.NodeInspector;
 import io.mqcontroller.server.members.NodeMembership;
 import io.mqcontroller.server.metrics.AccessMetrics;
-import io.mqcontroller.server.metrics.ActiveBrokers;
 import io.mqcontroller.server.metrics.AgentMetrics;
-import io.mqcontroller.server.metrics.ApacheHaMetrics;
 import io.mqcontroller.server.metrics.ApacheMetrics;
 import io.mqcontroller.server.metrics.ApacheNames;
-import io.mqcontroller.server.metrics.BrokerCertificateMetrics;
 import io.mqcontroller.server.metrics.ControllerMetrics;
-import io.mqcontroller.server.metrics.GroupProblemMetrics;
-import io.mqcontroller.server.metrics.LogDamageMetrics;
+import io.mqcontroller.server.metrics.GroupMetrics;
 import io.mqcontroller.server.metrics.Metrics;
 import io.mqcontroller.server.metrics.RaftMetrics;
 import io.mqcontroller.server.metrics.RemotingMetrics;
 import io.mqcontroller.server.metrics.RpcMetrics;
-import io.mqcontroller.server.metrics.SlaveMetrics;
 import io.mqcontroller.server.metrics.StateMetrics;
 import io.mqcontroller.server.port.ControllerMembers;
 import io.mqcontroller.server.port.RpcServer;
@@ -198,8 +194,7 @@ final class ControllerDaemon implements AutoCloseable {
         Supplier<RaftStatus> recorded = () -> node.isStarted() ? node.status() : RaftStatus.notStarted(config.self());
         Supplier<RaftStatus> status = new MovedMembers(config, recorded, transport::moved);
         raftMetrics.watch(status);
-        apacheMetrics.ifPresent(names -> names.watch(
-                status, () -> DaemonInspector.bytesBelow(config.store()), new ActiveBrokers(loop.service())));
+        apacheMetrics.ifPresent(names -> names.watch(status, () -> DaemonInspector.bytesBelow(config.store())));
         OperatorActions actions = new OperatorActions(config.self(), status, loop.history());
         ConfigChangeListener.register(live, loop, actions, security.access().trusted());
         loop.tellMembers(recorded);
@@ -213,7 +208,13 @@ final class ControllerDaemon implements AutoCloseable {
         ready.addAll(security.checks());
         routed.ifPresent(names -> ready.add(RoutesCheck.of(loop, status, names)));
         ProblemReporter problems = new ProblemReporter(loop::view, live::expectsOneReplica, System::currentTimeMillis);
-        new GroupProblemMetrics(metrics, loop::view, problems);
+        GroupMetrics.register(
+                metrics,
+                loop::view,
+                loop::viewAgeMs,
+                () -> status.get().role() == RoleName.LEADER,
+                config.get(Settings.METRICS_PER_BROKER),
+                apacheMetrics);
         ControllerMembers members =
                 new ControllerMembers(config.cluster(), config.raftCluster(), SettingsOf.advertised(config), status);
         LeaderClient leader =
@@ -335,17 +336,9 @@ final class ControllerDaemon implements AutoCloseable {
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 faults);
         loop.expectOneReplicaIn(live.groupsWithOneReplica());
-        controllerMetrics.watch(loop::view, loop::mailboxDepth, live::expectsOneReplica);
+        controllerMetrics.watch(loop::view, loop::mailboxDepth);
         controllerMetrics.watchConfiguration(live::decisiveValuesChecksum);
         new StateMetrics(metrics, loop::checkpoint);
-        new LogDamageMetrics(metrics, loop::view);
-        BrokerCertificateMetrics.register(metrics, loop::view);
-        if (config.get(Settings.METRICS_PER_BROKER)) {
-            new SlaveMetrics(metrics, loop::view);
-        }
-        if (config.get(Settings.METRICS_APACHE_NAMES)) {
-            new ApacheHaMetrics(metrics, loop::view);
-        }
         return loop;
     }
 

@@ -5,19 +5,19 @@ import static java.util.Map.entry;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.raft.core.RaftStatus;
 import io.mqcontroller.raft.core.RoleName;
 import io.mqcontroller.server.remoting.RequestCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Metrics with the names, labels, units and buckets of Apache's controller, for dashboards and alarms that were made for it
@@ -66,12 +66,8 @@ public final class ApacheMetrics implements ApacheNames {
      * Adds the gauges.
      *
      * @param storeBytes size of all files of the store
-     * @param activeBrokers how many replicas of each group are alive, as far as this controller knows
      */
-    public void watch(
-            Supplier<RaftStatus> status,
-            LongSupplier storeBytes,
-            Supplier<SortedMap<GroupKey, Integer>> activeBrokers) {
+    public void watch(Supplier<RaftStatus> status, LongSupplier storeBytes) {
         Gauge.builder("role", () -> role(status.get().role()))
                 .description("Role of this controller: 1 leader, 0 follower, -1 candidate.")
                 .tags(common)
@@ -81,15 +77,22 @@ public final class ApacheMetrics implements ApacheNames {
                 .baseUnit("bytes")
                 .tags(common)
                 .register(metrics.registry());
-        MultiGauge active = MultiGauge.builder("active.broker.num")
-                .description("Live brokers in each group. Leader only.")
-                .tags(common)
-                .register(metrics.registry());
-        metrics.beforeEachPage(() -> active.register(
-                activeBrokers.get().entrySet().stream()
-                        .map(group -> MultiGauge.Row.of(labelsOf(group.getKey()), group.getValue()))
-                        .toList(),
-                true));
+    }
+
+    GroupGauge activeBrokers() {
+        String[] labels = common.stream()
+                .flatMap(tag -> Stream.of(tag.getKey(), tag.getValue()))
+                .toArray(String[]::new);
+        return new GroupGauge(
+                "active_broker_num",
+                GroupGauge.Scope.ALL,
+                "Live brokers in each group.",
+                "broker_set",
+                (group, out) -> out.add(
+                        (double) group.getReplicasList().stream()
+                                .filter(ReplicaStatus::getAlive)
+                                .count(),
+                        labels));
     }
 
     private static int role(RoleName role) {

@@ -1,7 +1,6 @@
 package io.mqcontroller.server.metrics;
 
 import io.micrometer.core.instrument.Counter;
-import io.mqcontroller.controller.api.AgentsView;
 import io.mqcontroller.controller.api.ControllerObserver;
 import io.mqcontroller.controller.api.ControllerView;
 import io.mqcontroller.controller.api.LeaseRefusal;
@@ -13,15 +12,11 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.function.ToDoubleFunction;
 
-/**
- * Metrics of the controller's decisions about brokers: elections, SyncStateSets, heartbeats, leases. No series per group: a
- * large cluster has ten thousand of them.
- */
+/** Counts the controller's decisions about brokers: elections, SyncStateSets, heartbeats and leases. */
 public final class ControllerMetrics implements ControllerObserver {
     private final Metrics metrics;
     private final Map<ElectionReason, Counter> elected = new EnumMap<>(ElectionReason.class);
@@ -98,70 +93,26 @@ public final class ControllerMetrics implements ControllerObserver {
                 "tasks.failed", "Tasks skipped after an unexpected error. Each is logged as event=task_failed.");
     }
 
-    /**
-     * Adds the gauges that are read from the loop's view.
-     *
-     * @param mailboxDepth events that wait for the loop
-     * @param expectsOneReplica whether a group is meant to have a single replica
-     */
-    public void watch(
-            Supplier<ControllerView> view, Supplier<Integer> mailboxDepth, Predicate<GroupKey> expectsOneReplica) {
-        gauge(
-                "broker.groups",
-                "Registered broker groups.",
-                view,
-                v -> v.metadata().groups().size());
-        gauge("replicas", "Registered replicas.", view, ControllerView::replicas);
-        gauge(
-                "replicas.alive",
-                "Registered replicas that are alive. Leader only.",
-                view,
-                v -> onlyLeading(v, v.replicasAlive()));
+    /** Adds the depths of the controller loop's queues. */
+    public void watch(Supplier<ControllerView> view, IntSupplier mailboxDepth) {
         metrics.gauge(
-                "heartbeat.lag.max",
-                "seconds",
-                "Longest time since the last heartbeat of any live replica. Leader only.",
-                view,
-                v -> onlyLeading(v.get(), v.get().longestSilenceMs() / 1_000.0));
-        gauge(
-                "masters.missing",
-                "Groups that have lost their master, or whose master is dead. Leader only.",
-                view,
-                v -> onlyLeading(v, v.groupsWithoutMaster() + v.groupsWithDeadMaster()));
-        gauge(
-                "isr.size.min",
-                "Size of the smallest SyncStateSet among groups with a master, except groupsWithOneReplica; 0 if there is none.",
-                view,
-                v -> smallestSyncStateSet(v, expectsOneReplica));
-        gauge(
                 "inflight.proposals",
+                "",
                 "Batches of decisions that are proposed but not yet committed.",
                 view,
-                ControllerView::inflightProposals);
-        gauge(
+                now -> now.get().inflightProposals());
+        metrics.gauge(
                 "waiting.answers",
+                "",
                 "Responses that are waiting for a commit or a linearizable read.",
                 view,
-                ControllerView::waitingAnswers);
-        watchAgents(view);
-        metrics.gauge("loop.mailbox.depth", "", "Events in the controller loop's queue.", mailboxDepth, Supplier::get);
-    }
-
-    private static int smallestSyncStateSet(ControllerView view, Predicate<GroupKey> expectsOneReplica) {
-        if (view.smallestSyncStateSet() != 1) {
-            return view.smallestSyncStateSet();
-        }
-        int[] smallestOfOthers = {0};
-        boolean[] leftOut = {false};
-        view.metadata().groups().forEach((key, group) -> {
-            int size = group.syncStateSet().members().size();
-            if (size == 1 && expectsOneReplica.test(key)) {
-                leftOut[0] = true;
-            } else if (group.master().isPresent()) {
-                smallestOfOthers[0] = smallestOfOthers[0] == 0 ? size : Math.min(size, smallestOfOthers[0]);
-            }
-        });
-        return leftOut[0] ? smallestOfOthers[0] : 1;
+                now -> now.get().waitingAnswers());
+        metrics.gauge(
+                "loop.mailbox.depth",
+                "",
+                "Events in the controller loop's queue.",
+                mailboxDepth,
+                IntSupplier::getAsInt);
     }
 
     /** @param checksum of the configuration that should be alike on all controllers */
@@ -172,76 +123,6 @@ public final class ControllerMetrics implements ControllerObserver {
                 "Checksum of the configuration values that should be equal on all controllers.",
                 checksum,
                 LongSupplier::getAsLong);
-    }
-
-    private void watchAgents(Supplier<ControllerView> view) {
-        gauge(
-                "replicas.with.agent",
-                "Registered replicas that run the agent.",
-                view,
-                ControllerView::replicasWithAgent);
-        gauge(
-                "broker.groups.mixed",
-                "Groups in which only some replicas run the agent.",
-                view,
-                ControllerView::groupsMixed);
-        gaugeOfAgents("agents.master", "Agents that report the master role.", view, AgentsView::masters);
-        gaugeOfAgents("agents.slave", "Agents that report the slave role.", view, AgentsView::slaves);
-        gaugeOfAgents("agents.fenced", "Agents that report that their broker is fenced.", view, AgentsView::fenced);
-        gaugeOfAgents(
-                "slaves.connected",
-                "Slaves with a replication connection, as reported by their masters' agents.",
-                view,
-                AgentsView::slavesConnected);
-        gaugeOfAgents(
-                "slaves.disconnected",
-                "Slaves without a replication connection, as reported by their masters' agents.",
-                view,
-                AgentsView::slavesNotConnected);
-        gaugeOfAgents(
-                "slaves.copying",
-                "Slaves outside the SyncStateSet that are catching up.",
-                view,
-                AgentsView::slavesCopying);
-        gaugeOfAgents(
-                "slave.lag.bytes.max",
-                "Largest replication lag of any slave that is not copying, in bytes.",
-                view,
-                agents -> agents.longestLagBytes() < 0 ? Double.NaN : agents.longestLagBytes());
-        metrics.gauge(
-                "slave.lag.max",
-                "seconds",
-                "Longest time since any slave that is not copying was last caught up with its master. Leader only.",
-                view,
-                v -> onlyLeading(
-                        v.get(),
-                        v.get().agents().longestLagMs() < 0
-                                ? Double.NaN
-                                : v.get().agents().longestLagMs() / 1_000.0));
-        metrics.gauge(
-                "agent.lease.remaining.min",
-                "seconds",
-                "Shortest remaining lease reported by any master; -1 without masters. Leader only.",
-                view,
-                v -> onlyLeading(
-                        v.get(),
-                        v.get().agents().shortestLeaseMs() < 0
-                                ? -1
-                                : v.get().agents().shortestLeaseMs() / 1_000.0));
-    }
-
-    private void gaugeOfAgents(
-            String name, String help, Supplier<ControllerView> view, ToDoubleFunction<AgentsView> value) {
-        gauge(name, help + " Leader only.", view, v -> onlyLeading(v, value.applyAsDouble(v.agents())));
-    }
-
-    private static double onlyLeading(ControllerView view, double value) {
-        return view.leading() ? value : Double.NaN;
-    }
-
-    private void gauge(
-            String name, String help, Supplier<ControllerView> view, ToDoubleFunction<ControllerView> value) {
-        metrics.gauge(name, "", help, view, v -> value.applyAsDouble(v.get()));
     }
 
     private Counter elections(ElectionReason reason, String result) {

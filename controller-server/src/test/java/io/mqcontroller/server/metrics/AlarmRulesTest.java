@@ -4,27 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.controller.api.AgentsView;
+import io.mqcontroller.controller.api.ClusterTotals;
 import io.mqcontroller.controller.api.ControllerView;
-import io.mqcontroller.controller.api.GroupDeliveries;
-import io.mqcontroller.controller.api.GroupProblems;
-import io.mqcontroller.controller.api.GroupSends;
-import io.mqcontroller.controller.api.LogView;
-import io.mqcontroller.controller.api.ReplicaProblem;
-import io.mqcontroller.controller.api.SlaveLag;
-import io.mqcontroller.controller.api.SlaveView;
 import io.mqcontroller.controller.replication.StateCheckpoint;
-import io.mqcontroller.controller.reports.ProblemReport;
-import io.mqcontroller.controller.state.BrokerId;
-import io.mqcontroller.controller.state.ClusterMetadata;
-import io.mqcontroller.controller.state.GroupKey;
-import io.mqcontroller.controller.state.GroupProblem;
-import io.mqcontroller.controller.state.MetadataRecord;
-import io.mqcontroller.controller.state.SampleLosses;
-import io.mqcontroller.proto.controller.HeldFiles;
-import io.mqcontroller.proto.controller.OverdueAges;
-import io.mqcontroller.proto.controller.PullCounts;
-import io.mqcontroller.proto.controller.SendCounts;
 import io.mqcontroller.raft.core.Configuration;
 import io.mqcontroller.raft.core.LogPosition;
 import io.mqcontroller.raft.core.NodeId;
@@ -39,7 +21,6 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -62,12 +43,6 @@ class AlarmRulesTest {
     private static final Pattern SERIES = Pattern.compile("\\b(mqcontroller|rocketmq)_[a-z0-9_]+");
     private static final Pattern RULE = Pattern.compile(
             "- alert: (\\w+)\n(?: +#.*\n)? +expr: (.+)\n(?: +for: (\\w+)\n)? +labels: \\{severity: (\\w+)}");
-    private static final ProblemReport PROBLEMS = new ProblemReport(
-            io.mqcontroller.proto.controller.GroupProblems.newBuilder()
-                    .setCode("NO_WRITES")
-                    .setCritical(1)
-                    .build(),
-            Map.of(new GroupKey("c", "g"), new ProblemReport.Noted(GroupProblem.Reason.NO_MASTER, 0)));
     private static final NodeId SELF = new NodeId("n0");
     private static final NodeId PEER = new NodeId("n1");
 
@@ -173,57 +148,15 @@ class AlarmRulesTest {
         return pattern.matcher(text).results().map(match -> match.group(1)).toList();
     }
 
-    /** Names of the series of a leader that knows an agent. */
+    /** Names of the series of a leader with the default configuration. */
     private SortedSet<String> shown() {
-        SlaveView slave = new SlaveView(
-                new GroupKey("c", "g"),
-                new BrokerId(2),
-                SlaveView.State.RUNNING,
-                new SlaveLag(4_096, 3_200, 12, 0, SlaveLag.Source.CONNECTED));
-        AgentsView agents = new AgentsView(
-                1,
-                1,
-                0,
-                1_500,
-                1,
-                0,
-                3_200,
-                4_096,
-                List.of(slave),
-                List.of(new LogView(slave.group(), new BrokerId(2), 3, true)),
-                Optional.of(new AgentsView.Certificate(slave.group(), new BrokerId(2), 1)),
-                List.of(new GroupSends(
-                        slave.group(), SendCounts.newBuilder().setLate(3).build())),
-                List.of(new GroupDeliveries(
-                        slave.group(),
-                        OverdueAges.getDefaultInstance(),
-                        PullCounts.getDefaultInstance(),
-                        1,
-                        HeldFiles.getDefaultInstance())));
-        ControllerView view = new ControllerView(
-                ClusterMetadata.EMPTY
-                        .replay(new MetadataRecord.GroupCreated(slave.group(), 1, 0, 0))
-                        .replay(new MetadataRecord.LossesChanged(slave.group(), List.of(SampleLosses.estimated()))),
-                true,
-                4,
-                Optional.of(SELF),
-                9,
-                7,
-                0,
-                1,
-                2,
-                3,
-                1,
-                0,
-                0,
-                5,
-                1,
-                agents,
-                new GroupProblems(
-                        0,
-                        List.of(),
-                        List.of(new ReplicaProblem(slave.group(), new BrokerId(2), ReplicaProblem.Kind.UNFIT))),
-                List.of());
+        ControllerView view = Views.of(true, ClusterTotals.NONE, List.of(Views.group("g", """
+                master: 1 sync_state_set: 2 lost {} problem { code: 'NO_MASTER' } risks { code: 'COMPANION_NOT_READY' }
+                replicas {
+                  broker_id: 2 alive: true certificate_expiry_ms: 1 lag { ms: 1 bytes: 1 messages: 1 }
+                  log_comparison { state: LOG_DAMAGED } health { dropped { count: 1 } }
+                }
+                """)));
         RaftStatus status = new RaftStatus(
                 SELF,
                 RoleName.LEADER,
@@ -244,18 +177,14 @@ class AlarmRulesTest {
         try (Metrics metrics = new Metrics("1.2.3", folder)) {
             new RaftMetrics(metrics).watch(() -> status);
             ControllerMetrics controller = new ControllerMetrics(metrics);
-            controller.watch(() -> view, () -> 0, group -> false);
-            new GroupProblemMetrics(metrics, () -> view, () -> PROBLEMS);
+            controller.watch(() -> view, () -> 0);
+            GroupMetrics.register(metrics, () -> view, () -> 0, () -> true, false, Optional.empty());
             controller.watchConfiguration(() -> 7);
             new StateMetrics(metrics, () -> StateCheckpoint.NONE);
             new RemotingMetrics(metrics);
             new RpcMetrics(metrics);
             new AccessMetrics(metrics).watch(() -> false, Optional::empty);
             new AgentMetrics(metrics);
-            new SlaveMetrics(metrics, () -> view);
-            new LogDamageMetrics(metrics, () -> view);
-            BrokerCertificateMetrics.register(metrics, () -> view);
-            new ApacheHaMetrics(metrics, () -> view);
             String page = new String(
                     metrics.page().answer(new HttpPage.Query("", false)).body(), StandardCharsets.UTF_8);
             return page.lines()

@@ -19,9 +19,7 @@ import io.mqcontroller.server.remoting.RequestCode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -124,18 +122,14 @@ class ApacheMetricsTest {
     }
 
     @Test
-    void roleDiskAndLiveBrokersAreShownAsTheyAre() {
-        TreeMap<GroupKey, Integer> active = new TreeMap<>(Map.of(GROUP, 2));
-        apache.watch(this::status, () -> 4096, () -> active);
+    void roleAndDiskAreShownAsTheyAre() {
+        apache.watch(this::status, () -> 4096);
 
         String labels = COMMON.replace("%s,", "");
         assertHas("role{" + labels + "} 1.0");
         assertHas("dledger_disk_usage_bytes{" + labels + "} 4096.0");
-        assertHas("active_broker_num{" + COMMON.formatted("broker_set=\"broker-a\",cluster=\"C\"") + "} 2.0");
         role = RoleName.FOLLOWER;
-        active.clear();
         assertHas("role{" + labels + "} 0.0");
-        assertFalse(scrape().contains("active_broker_num{"), "gone with the leadership");
     }
 
     @Test

@@ -5,12 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.controller.api.AgentsView;
 import io.mqcontroller.controller.api.ControllerView;
-import io.mqcontroller.controller.api.GroupProblems;
 import io.mqcontroller.controller.api.LeaseRefusal;
-import io.mqcontroller.controller.api.SlaveLag;
-import io.mqcontroller.controller.api.SlaveView;
 import io.mqcontroller.controller.replication.ReplicatedState;
 import io.mqcontroller.controller.replication.StateCheckpoint;
 import io.mqcontroller.controller.state.BrokerId;
@@ -56,7 +52,6 @@ class MetricsTest {
     private RemotingMetrics remoting;
     private RpcMetrics rpc;
     private AgentMetrics agents;
-    private ControllerView view = ControllerView.EMPTY;
     private StateCheckpoint checkpoint = StateCheckpoint.NONE;
     private List<NodeId> members = List.of(SELF, PEER);
     private RaftStatus status = leading(List.of());
@@ -66,7 +61,8 @@ class MetricsTest {
         metrics = new Metrics("1.2.3", folder);
         raft = new RaftMetrics(metrics);
         controller = new ControllerMetrics(metrics);
-        controller.watch(() -> view, () -> 3, group -> false);
+        controller.watch(() -> ControllerView.EMPTY, () -> 3);
+        GroupMetrics.register(metrics, () -> ControllerView.EMPTY, () -> 0, () -> true, false, Optional.empty());
         controller.watchConfiguration(() -> 7);
         new StateMetrics(metrics, () -> checkpoint);
         remoting = new RemotingMetrics(metrics);
@@ -160,38 +156,6 @@ class MetricsTest {
         agents.onRequest(ClientFrame.KindCase.HEARTBEAT, StatusCode.OK);
         agents.onRequest(ClientFrame.KindCase.REGISTER, StatusCode.BROKER_ID_TAKEN);
         agents.onPush(true);
-        view = new ControllerView(
-                ClusterMetadata.EMPTY,
-                true,
-                4,
-                Optional.of(SELF),
-                9,
-                7,
-                0,
-                1,
-                2,
-                3,
-                1,
-                0,
-                0,
-                5,
-                1,
-                new AgentsView(
-                        2,
-                        3,
-                        1,
-                        1_500,
-                        3,
-                        1,
-                        3_200,
-                        4_096,
-                        List.of(slave(2, new SlaveLag(4_096, 3_200, 12, 0, SlaveLag.Source.CONNECTED))),
-                        List.of(),
-                        Optional.empty(),
-                        List.of(),
-                        List.of()),
-                GroupProblems.NONE,
-                List.of());
 
         String text = scrape();
         assertHas(text, "mqcontroller_leases_granted_total 1.0");
@@ -205,115 +169,6 @@ class MetricsTest {
         assertHas(text, "mqcontroller_agent_requests_total{kind=\"heartbeat\",result=\"ok\"} 1.0");
         assertHas(text, "mqcontroller_agent_requests_total{kind=\"register\",result=\"refused\"} 1.0");
         assertHas(text, "mqcontroller_agent_pushes_total{result=\"sent\"} 1.0");
-        assertHas(text, "mqcontroller_agents_master 2.0");
-        assertHas(text, "mqcontroller_agents_fenced 1.0");
-        assertHas(text, "mqcontroller_slaves_disconnected 1.0");
-        assertHas(text, "mqcontroller_slave_lag_max_seconds 3.2");
-        assertHas(text, "mqcontroller_slave_lag_bytes_max 4096.0");
-        assertHas(text, "mqcontroller_agent_lease_remaining_min_seconds 1.5");
-        assertHas(text, "mqcontroller_broker_groups_mixed 1.0");
-        assertHas(text, "mqcontroller_replicas_with_agent 5.0");
-        assertTrue(!text.contains("broker_name"), "no series for each broker unless they are asked for");
-        new SlaveMetrics(metrics, () -> view);
-        String labels = "{broker_id=\"2\",broker_name=\"g\",cluster=\"c\"}";
-        assertHas(scrape(), "mqcontroller_slave_lag_seconds" + labels + " 3.2");
-        assertHas(scrape(), "mqcontroller_slave_lag_bytes" + labels + " 4096.0");
-        assertHas(scrape(), "mqcontroller_slave_connected" + labels + " 1.0");
-        view = ControllerView.EMPTY;
-        assertTrue(!scrape().contains("broker_name"), "gone with the leadership");
-    }
-
-    private static SlaveView slave(long id, SlaveLag lag) {
-        return new SlaveView(new GroupKey("c", "g"), new BrokerId(id), SlaveView.State.RUNNING, lag);
-    }
-
-    private static ControllerView with(SlaveView... slaves) {
-        return new ControllerView(
-                ClusterMetadata.EMPTY,
-                true,
-                4,
-                Optional.of(SELF),
-                3,
-                3,
-                0,
-                0,
-                0,
-                0,
-                1,
-                0,
-                0,
-                0,
-                0,
-                new AgentsView(
-                        0, 0, 0, -1, 0, 0, -1, -1, List.of(slaves), List.of(), Optional.empty(), List.of(), List.of()),
-                GroupProblems.NONE,
-                List.of());
-    }
-
-    @Test
-    void aLagThatIsNotKnownIsNoNumberAndHasNoSeries() {
-        view = with(
-                slave(2, SlaveLag.UNKNOWN), slave(3, new SlaveLag(4_096, 3_200, -1, 0, SlaveLag.Source.HEARTBEATS)));
-        new SlaveMetrics(metrics, () -> view);
-        new ApacheHaMetrics(metrics, () -> view);
-
-        String text = scrape();
-
-        assertHas(text, "mqcontroller_slave_lag_max_seconds NaN");
-        assertHas(text, "mqcontroller_slave_lag_bytes_max NaN");
-        assertHas(text, "mqcontroller_slave_lag_seconds{broker_id=\"3\",broker_name=\"g\",cluster=\"c\"} 3.2");
-        assertTrue(!text.contains("mqcontroller_slave_lag_seconds{broker_id=\"2\""), text);
-        assertTrue(!text.contains("mqcontroller_slave_connected{"), "no agent says so");
-        assertTrue(!text.contains("rocketmq_ha_unsync_messages{"), "nobody counts them");
-        assertTrue(!text.contains("rocketmq_ha_time_diff{broker_id=\"2\""), text);
-    }
-
-    @Test
-    void slavesHaveTheNamesAndUnitsOfUpgradeGuides() {
-        SlaveLag lag = new SlaveLag(4_096, 3_200, 12, 0, SlaveLag.Source.CONNECTED);
-        view = with(
-                slave(2, lag),
-                new SlaveView(new GroupKey("c", "g"), new BrokerId(3), SlaveView.State.DEAD, SlaveLag.UNKNOWN));
-        new ApacheHaMetrics(metrics, () -> view);
-
-        String text = scrape();
-
-        String two = "{broker_id=\"2\",broker_name=\"g\",cluster=\"c\",role=\"slave\"";
-        assertHas(text, "rocketmq_ha_time_diff" + two + "} 3200.0");
-        assertHas(text, "rocketmq_ha_unsync_messages" + two + "} 12.0");
-        assertHas(text, "rocketmq_broker_status" + two + ",status=\"RUNNING\"} 1.0");
-        assertHas(text, "rocketmq_broker_status" + two.replace('2', '3') + ",status=\"DEAD\"} 1.0");
-    }
-
-    @Test
-    void whatOnlyALeaderKnowsIsNotANumberElsewhere() {
-        assertHas(scrape(), "mqcontroller_masters_missing NaN");
-        assertHas(scrape(), "mqcontroller_heartbeat_lag_max_seconds NaN");
-
-        view = new ControllerView(
-                ClusterMetadata.EMPTY,
-                true,
-                4,
-                Optional.of(SELF),
-                9,
-                7,
-                4_500,
-                1,
-                2,
-                3,
-                1,
-                0,
-                0,
-                5,
-                1,
-                AgentsView.NONE,
-                GroupProblems.NONE,
-                List.of());
-
-        assertHas(scrape(), "mqcontroller_masters_missing 5.0");
-        assertHas(scrape(), "mqcontroller_replicas_alive 7.0");
-        assertHas(scrape(), "mqcontroller_heartbeat_lag_max_seconds 4.5");
-        assertHas(scrape(), "mqcontroller_isr_size_min 1.0");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.mqcontroller.mqctl;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.group.events.EventReports;
+import io.mqcontroller.mqctl.group.status.GroupDescription;
 import io.mqcontroller.mqctl.group.status.GroupReports;
 import io.mqcontroller.mqctl.node.ClusterStatus;
 import io.mqcontroller.mqctl.node.StatusCommand;
@@ -49,7 +50,7 @@ final class ClassListTraining {
         for (Format format : Format.values()) {
             Renderer renderer = new Renderer(format, true);
             renderer.render(StatusCommand.report(status));
-            renderer.render(GroupReports.describe(group()));
+            renderer.render(GroupDescription.of(group()));
             renderer.render(GroupReports.list(List.of(group())));
             renderer.render(EventReports.list(List.of(event()), true, ZoneId.systemDefault()));
         }

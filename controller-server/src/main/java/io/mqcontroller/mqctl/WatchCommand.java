@@ -2,11 +2,9 @@ package io.mqcontroller.mqctl;
 
 import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.client.SessionCommand;
-import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.group.events.EventFollower;
 import io.mqcontroller.mqctl.group.events.EventReports;
 import io.mqcontroller.mqctl.group.events.Events;
-import io.mqcontroller.mqctl.group.status.GroupReports;
 import io.mqcontroller.mqctl.node.ClusterStatus;
 import io.mqcontroller.mqctl.node.StatusCommand;
 import io.mqcontroller.mqctl.report.Cell.Tone;
@@ -15,8 +13,7 @@ import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.TerminalSize;
 import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.GroupProblem;
-import io.mqcontroller.proto.controller.GroupStatus;
-import io.mqcontroller.shared.text.Plural;
+import io.mqcontroller.proto.controller.GroupProblems;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.ExitCode;
@@ -78,7 +75,9 @@ final class WatchCommand extends SessionCommand {
         Screen screen = new Screen(size);
         ClusterStatus status = ClusterStatus.ask(controllers);
         screen.add(session().rendered(StatusCommand.report(status), size.columns()));
-        screen.add(session().rendered(groups(controllers, status, size.rows() / 3), size.columns()));
+        status.problems()
+                .ifPresent(summary ->
+                        screen.add(session().rendered(problems(summary, size.rows() / 3), size.columns())));
         screen.add(session().rendered(events(controllers, screen.left()), size.columns()));
         // Everything is asked before the screen is cleared, so that it does not flicker.
         session().printRaw(CLEAR + screen.text());
@@ -99,38 +98,12 @@ final class WatchCommand extends SessionCommand {
         }
     }
 
-    private static Report groups(Controllers controllers, ClusterStatus status, int rows) {
-        if (status.problems().isEmpty()) {
-            return groupsByOldLeader(controllers);
-        }
+    private static Report problems(GroupProblems summary, int rows) {
         Report report = new Report("Problems");
-        List<GroupProblem> worst = status.problems().get().getWorstList();
-        int shown = Math.min(worst.size(), Math.max(SHOWN_GROUPS / 3, Math.min(SHOWN_GROUPS, rows)));
+        List<GroupProblem> worst = summary.getWorstList();
+        int shown = Math.min(worst.size(), Math.clamp(rows, SHOWN_GROUPS / 3, SHOWN_GROUPS));
         worst.subList(0, shown).forEach(problem -> report.line(Problems.line(problem)));
-        int all = status.problems().get().getCritical()
-                + status.problems().get().getWarning()
-                + status.problems().get().getInfo();
+        int all = summary.getCritical() + summary.getWarning() + summary.getInfo();
         return all > shown ? report.line("  and " + (all - shown) + " more: mqctl group list --troubled") : report;
-    }
-
-    /** For a leader that does not say what is wrong. */
-    private static Report groupsByOldLeader(Controllers controllers) {
-        try {
-            List<GroupStatus> groups = Groups.all(controllers, "");
-            List<GroupStatus> troubled =
-                    groups.stream().filter(GroupReports::isTroubled).toList();
-            if (troubled.isEmpty()) {
-                return groups.isEmpty()
-                        ? new Report("Groups").line("No group has registered yet.")
-                        : new Report("Groups").line(GroupReports.allOk(groups.size()), Tone.GOOD);
-            }
-            Report report = GroupReports.list(troubled.subList(0, Math.min(SHOWN_GROUPS, troubled.size())));
-            return report.line(
-                    troubled.size() + " of " + Plural.count(groups.size(), "group")
-                            + Plural.form(troubled.size(), " is", " are") + " not ok.",
-                    Tone.WARNING);
-        } catch (CallException noLeader) {
-            return new Report("Groups").line(noLeader.getMessage(), Tone.BAD);
-        }
     }
 }

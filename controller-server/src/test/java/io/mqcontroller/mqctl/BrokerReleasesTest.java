@@ -12,9 +12,11 @@ import io.mqcontroller.proto.controller.NodeRole;
 import io.mqcontroller.proto.controller.NodeStatusReply;
 import io.mqcontroller.proto.controller.OperatorReply;
 import io.mqcontroller.proto.controller.ReplicaStatus;
+import io.mqcontroller.proto.controller.Risk;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.wire.client.FakeController;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +52,15 @@ class BrokerReleasesTest {
             reply.setGroups(GroupsReply.newBuilder()
                     .addGroups(GroupStatus.newBuilder()
                             .setGroup(GroupName.newBuilder().setCluster("C").setBrokerName("a"))
+                            .setState("ok")
+                            .addAllRisks(
+                                    warning.isEmpty()
+                                            ? List.of()
+                                            : List.of(Risk.newBuilder()
+                                                    .setCode("UNTESTED_RELEASE")
+                                                    .setText(warning)
+                                                    .setRemedy("upgrade")
+                                                    .build()))
                             .addReplicas(replica(1, "5.5.0"))
                             .addReplicas(replica(2, "5.6.0").setBrokerVersionWarning(warning))
                             .addReplicas(replica(3, ""))));
@@ -83,7 +94,7 @@ class BrokerReleasesTest {
     @Test
     void doctorRepeatsTheWarningOnlyWhileAReplicaReportsIt() {
         ctl.run("doctor");
-        shows("FAIL brokers: C/a replica 2: " + WARNING);
+        shows("FAIL brokers: C/a: " + WARNING);
         warning = "";
         ctl.run("doctor");
         assertFalse(ctl.output().contains("brokers:"), ctl.output());

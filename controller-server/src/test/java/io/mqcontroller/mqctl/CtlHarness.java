@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ServerFrame;
+import io.mqcontroller.wire.client.CallException;
+import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.FakeController;
 import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -29,6 +32,12 @@ final class CtlHarness implements AutoCloseable {
 
     FakeController controller() {
         return controller;
+    }
+
+    /** A client of that controller, as the commands have one. */
+    Controllers client() throws CallException {
+        PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+        return new Session(nowhere, nowhere, environment, "", false, false).controllers();
     }
 
     /** As if its output went to a file or a pipe. */

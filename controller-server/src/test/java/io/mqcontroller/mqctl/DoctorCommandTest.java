@@ -8,6 +8,7 @@ import io.mqcontroller.proto.controller.ConnectionCount;
 import io.mqcontroller.proto.controller.NodeRole;
 import io.mqcontroller.proto.controller.OperatorReply;
 import io.mqcontroller.proto.controller.ReplicaStatus;
+import io.mqcontroller.proto.controller.Risk;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.wire.client.FakeController;
@@ -30,6 +31,7 @@ class DoctorCommandTest {
     private volatile boolean secured = true;
     private volatile String authentication = "false";
     private final List<ReplicaStatus> moreReplicas = new CopyOnWriteArrayList<>();
+    private final List<Risk> risks = new CopyOnWriteArrayList<>();
     private final CtlHarness ctl = new CtlHarness(this::answer);
 
     @AfterEach
@@ -131,6 +133,13 @@ class DoctorCommandTest {
 
     @Test
     void connectionsAreAddedUpAndEachHostIsNamedOnce() {
+        for (String code : List.of("CLIENTS_WITHOUT_TLS", "CLIENTS_WITH_FAILOVER_BUG")) {
+            risks.add(Risk.newBuilder()
+                    .setCode(code)
+                    .setText(code)
+                    .setRemedy("change them")
+                    .build());
+        }
         ConnectionCount.Builder java = ConnectionCount.newBuilder().setCount(1).addExamples("a (Java 5.5.1)");
         addReplica(2, ConnectedClients.newBuilder().setWithoutTls(java).setWithFailoverBug(java));
         addReplica(
@@ -139,8 +148,8 @@ class DoctorCommandTest {
         ctl.expect(
                 1,
                 "doctor",
-                "warn   clients: 8 connections without TLS, for example from a (Java 5.5.1), b (GO)",
-                "warn   clients: 1 connection of client versions that can prolong a failover");
+                "warn   clients: /: CLIENTS_WITHOUT_TLS: 8 connections, for example from a (Java 5.5.1), b (GO)",
+                "warn   clients: /: CLIENTS_WITH_FAILOVER_BUG: 1 connection, for example from a (Java 5.5.1)\n");
     }
 
     private void addReplica(int id, ConnectedClients.Builder clients) {
@@ -164,6 +173,8 @@ class DoctorCommandTest {
             reply.getGroupsBuilder()
                     .addGroupsBuilder()
                     .setMaster(2)
+                    .setState("ok")
+                    .addAllRisks(risks)
                     .addAllReplicas(moreReplicas)
                     .addReplicasBuilder()
                     .setBrokerId(1)

@@ -126,8 +126,8 @@ class GroupCheckCommandTest {
                 .setProblem(GroupProblem.newBuilder().setCode("NO_OTHER_IN_SYNC"))
                 .build();
         assertTrouble("replica 2 is unfit to take over, and no other slave is fit; see mqctl group describe", group);
-        assertEquals(0, ctl.run("group", "list"));
-        assertTrue(ctl.output().contains("degraded"), ctl.output());
+        ctl.expect(0, "group list", "at risk");
+        ctl.expect(0, "group list -o plain", "degraded");
     }
 
     @Test

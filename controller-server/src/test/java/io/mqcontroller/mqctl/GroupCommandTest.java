@@ -141,6 +141,12 @@ class GroupCommandTest {
                 ID  ADDRESS         ROLE           IN SYNC  ALIVE  HEARTBEAT   THROUGH  LOG EPOCH  OFFSET  LAG  ELECTABLE
                 1   10.0.0.1:10911  master, agent  yes      yes    120 ms ago  n0       4          5000    -    yes
                 2   10.0.0.2:10911  down           no       no     none yet    -        -          -       -    never heard of
+
+                keeps its messages after a failure: unknown
+                keeps accepting writes after a failure: unknown
+                Risks:
+                  the risks and the total of lost messages are unknown: the leader runs 0.7.0
+                    -> upgrade the controllers
                 """, ctl.output());
         assertEquals(0, ctl.run("group", "describe", "C/broker-a", "-o", "json"));
         assertTrue(ctl.output().contains("\"notElectable\" : \"never heard of\""), ctl.output());

@@ -51,7 +51,10 @@ class IncidentReportsTest {
                 .addWorstBuilder()
                 .setCode("MESSAGES_LOST")
                 .setGroup(GroupFixtures.GROUP);
-        group.addLossesBuilder().setState("OPEN").setText("364 messages");
+        // Two replicas had the same messages.
+        group.addLossesBuilder().setState("OPEN").setBrokerId(1).setText("replica 1 had 364 messages");
+        group.addLossesBuilder().setState("OPEN").setBrokerId(2).setText("replica 2 had 364 messages");
+        group.getLostBuilder().setMessages(364).setBytes(2048);
         group.getPauseBuilder().setReason("new disk");
         ctl.expect(0, "health", "has lost messages");
         leader.getProblemsBuilder()
@@ -60,7 +63,19 @@ class IncidentReportsTest {
                 .getWorstBuilder(0)
                 .setCode("NO_MASTER");
         leader.getPauseBuilder().setAllGroups(true).setReason("cabling");
-        ctl.expect(0, "status", "no writes", "364 messages", "of all groups are paused", "cabling", "new disk");
+        ctl.expect(
+                0,
+                "status",
+                "no writes",
+                "C/broker-a: lost 364 messages (2.0 KiB) in total",
+                "of all groups are paused",
+                "cabling",
+                "new disk");
+        ctl.expect(
+                0,
+                "group describe broker-a",
+                "replica 2 had 364",
+                "the group has lost 364 messages (2.0 KiB) in total");
         ctl.expect(1, "health");
     }
 
@@ -68,7 +83,7 @@ class IncidentReportsTest {
     void aLossHidesNoOtherProblemOfItsGroup() {
         group.getProblemBuilder().setCode("MESSAGES_LOST");
         group.addLossesBuilder().setState("OPEN");
-        ctl.expect(0, "group list", "lost messages");
+        ctl.expect(0, "group list", "messages lost");
         ctl.expect(0, "group check");
         group.getReplicaProblemBuilder().setCode("MASTER_NOT_CONFIRMED").setText("is fenced");
         ctl.expect(1, "group check");
@@ -77,15 +92,24 @@ class IncidentReportsTest {
 
     @Test
     void describeShowsSettingsVerdictsAndADeadReplica() {
-        group.getReplicasBuilder(0).getDurabilityBuilder().setAllAck(true).addWarnings("misspelt");
+        group.getReplicasBuilder(0).getDurabilityBuilder().setAllAck(true);
         group.getReplicasBuilder(1).setAlive(false);
-        group.addSurvivesBuilder().setFailure("POWER_CUT").setVerdict("NO").addSettings("flushDiskType = SYNC_FLUSH");
+        group.setState("degraded")
+                .addSurvivesBuilder()
+                .setFailure("POWER_CUT")
+                .getMessagesBuilder()
+                .setVerdict("NO");
+        group.addRisksBuilder()
+                .setCode("MISSPELT_SETTING")
+                .setText("replica 1: mis\u001bspelt")
+                .setRemedy("fix GROUP");
         ctl.expect(
                 0,
                 "group describe broker-a",
                 "replica 1: allAckInSyncStateSet=true",
-                "replica 1: misspelt",
-                "survives a power cut: no; set flushDiskType = SYNC_FLUSH (in broker.conf, then mqctl roll)",
+                "  replica 1: mis?spelt\n    -> fix C/broker-a\n",
+                "keeps its messages after a power cut: no",
+                "keeps accepting writes after a power cut: unknown",
                 "down, agent");
         ctl.expect(
                 0,
@@ -164,26 +188,10 @@ class IncidentReportsTest {
     @Test
     void doctorSumsUpPassedChecksOnlyForPeople() {
         ctl.expect(
-                1,
-                "doctor",
-                "FAIL   controllers: the cluster has 1 member",
-                "ok     leader, ",
-                "checks passed; --all",
-                "client pause: ");
+                1, "doctor", "FAIL   controllers: the cluster has 1 member", "ok     leader, ", "checks passed; --all");
         assertFalse(ctl.output().contains("have a leader"), ctl.output());
         for (String options : List.of("--all", "-o plain", "-o json")) {
             ctl.expect(1, "doctor " + options, "the controllers have a leader");
         }
-    }
-
-    @Test
-    void doctorWarnsPeopleOnceOfASharedHost() {
-        group.getReplicasBuilder(1).setAddress("h1:20911");
-        group.addSurvivesBuilder().setFailure("LOST_MACHINE").setVerdict("NO").addObstacles("SAME_HOST");
-        ctl.expect(1, "doctor", "several replicas run on h1");
-        assertFalse(ctl.output().contains("durability"), ctl.output());
-        ctl.expect(1, "doctor -o json", "survives a lost machine: no");
-        group.getSurvivesBuilder(0).addObstacles("ASYNC_REPLICATION");
-        ctl.expect(1, "doctor", "survives a lost machine: no");
     }
 }

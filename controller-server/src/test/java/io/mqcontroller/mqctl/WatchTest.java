@@ -8,13 +8,11 @@ import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.EventKind;
 import io.mqcontroller.proto.controller.EventsReply;
-import io.mqcontroller.proto.controller.GroupName;
-import io.mqcontroller.proto.controller.GroupStatus;
-import io.mqcontroller.proto.controller.GroupsReply;
+import io.mqcontroller.proto.controller.GroupProblem;
+import io.mqcontroller.proto.controller.GroupProblems;
 import io.mqcontroller.proto.controller.NodeRole;
 import io.mqcontroller.proto.controller.NodeStatusReply;
 import io.mqcontroller.proto.controller.OperatorReply;
-import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.wire.client.FakeController;
@@ -48,15 +46,11 @@ class WatchTest {
                 yield ok.setOperator(OperatorReply.newBuilder()
                         .setNodeStatus(NodeStatusReply.newBuilder()
                                 .setNodeId("n0")
-                                .setRole(NodeRole.LEADER)
+                                .setRole(leaderless ? NodeRole.FOLLOWER : NodeRole.LEADER)
                                 .setReady(true)
-                                .setLeader("n0")));
+                                .setLeader("n0")
+                                .setProblems(summary())));
             }
-            case GROUPS ->
-                leaderless
-                        ? FakeController.status(StatusCode.PRECONDITION_FAILED, "nobody leads")
-                        : ok.setOperator(OperatorReply.newBuilder()
-                                .setGroups(GroupsReply.newBuilder().addGroups(group())));
             case EVENTS ->
                 historyHasAGap && history.incrementAndGet() == 2
                         ? FakeController.status(StatusCode.UNSUPPORTED, "not now")
@@ -70,16 +64,15 @@ class WatchTest {
         };
     }
 
-    private GroupStatus group() {
-        boolean alive = !(masterDiesAfterTheFirstLook && looks.get() > 1);
-        return GroupStatus.newBuilder()
-                .setGroup(GroupName.newBuilder().setCluster("C").setBrokerName("broker-a"))
-                .setMaster(1)
-                .setMasterEpoch(1)
-                .setEverElected(true)
-                .addSyncStateSet(1)
-                .addReplicas(ReplicaStatus.newBuilder().setBrokerId(1).setAlive(alive))
-                .build();
+    private GroupProblems.Builder summary() {
+        if (!masterDiesAfterTheFirstLook || looks.get() == 1) {
+            return GroupProblems.newBuilder().setCode("ALL_WELL").setText("The only group is ok.");
+        }
+        return GroupProblems.newBuilder()
+                .setCode("NO_WRITES")
+                .setText("1 of 1 group accepts no writes")
+                .setCritical(1)
+                .addWorst(GroupProblem.newBuilder().setText("C/broker-a has no master"));
     }
 
     private String[] screens() {
@@ -95,7 +88,8 @@ class WatchTest {
         String[] screens = screens();
         assertEquals(3, screens.length, ctl.output());
         assertTrue(screens[1].contains("n0") && screens[1].contains("The only group is ok."), screens[1]);
-        assertTrue(screens[2].contains("broker-a") && screens[2].contains("1 of 1 group is not ok."), screens[2]);
+        assertTrue(
+                screens[2].contains("broker-a") && screens[2].contains("1 of 1 group accepts no writes"), screens[2]);
         assertTrue(screens[2].contains("n0 is the leader"), screens[2]);
     }
 
@@ -103,7 +97,8 @@ class WatchTest {
     void whatCannotBeHadIsSaidAndTheRestIsShown() {
         leaderless = true;
         assertEquals(0, ctl.runLive("watch", "--count", "1", "--interval", "1ms"), ctl::errors);
-        assertTrue(screens()[1].contains("nobody leads"), ctl.output());
+        assertTrue(screens()[1].contains("The controllers have no leader"), ctl.output());
+        assertFalse(screens()[1].contains("group is ok"), ctl.output());
         assertTrue(screens()[1].contains("n0 is the leader"), ctl.output());
     }
 

@@ -41,6 +41,8 @@ public final class GroupStates {
             return worst == GroupCondition.LOST ? worst : GroupCondition.UNKNOWN;
         } else if (worst != GroupCondition.OK) {
             return worst == GroupCondition.BEHIND && any(group, isDead) ? GroupCondition.DEGRADED : worst;
+        } else if (stateOf(group) != State.OK) {
+            return GroupCondition.DEGRADED;
         }
         return any(
                         group,

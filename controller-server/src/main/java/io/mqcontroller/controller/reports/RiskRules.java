@@ -205,7 +205,7 @@ final class RiskRules {
                                             .toLowerCase(Locale.ROOT)
                                             .replace('_', ' '))
                             .collect(Collectors.joining(", ", "may not survive ", "")),
-                    (settings.isEmpty() ? "" : advice(settings) + "; ") + "mqctl group describe gives the reasons",
+                    settings.isEmpty() ? "mqctl group describe GROUP gives the reasons" : advice(settings),
                     "failures",
                     weak.stream().map(Survival::getFailure).collect(Collectors.joining(",")),
                     "settings",
@@ -269,7 +269,7 @@ final class RiskRules {
         if (replicas.isEmpty() || replicas.stream().anyMatch(List::isEmpty)) {
             add(
                     RiskKind.CLIENT_PAUSE_UNKNOWN,
-                    "not reported by every replica; without the agent, default clients pause for 30 s or more after a hang or a lost machine",
+                    "not every replica reports how long clients pause; without the agent, default clients pause for 30 s or more after a hang or a lost machine",
                     "");
             return;
         }

@@ -4,7 +4,6 @@ import io.mqcontroller.mqctl.admin.AdminOptions;
 import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.config.ConfigInForce;
 import io.mqcontroller.mqctl.group.Groups;
-import io.mqcontroller.mqctl.group.replicas.ReplicaRelease;
 import io.mqcontroller.mqctl.node.ClusterStatus;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.proto.controller.ClientFrame;
@@ -68,16 +67,15 @@ public final class Doctor {
         List<Finding> findings = new ArrayList<>(brief ? diagnosis.summary() : diagnosis.findings());
         List<String> asked = answering.stream().map(ids::get).toList();
         unchecked(asked, configurations.keySet()).ifPresent(findings::add);
-        cluster.leader().ifPresent(leader -> findings.addAll(brokers(controllers, leader.getWallMs())));
+        if (cluster.leads()) {
+            findings.addAll(brokers(controllers, brief));
+        }
         findings.addAll(new NameServerCheck(session, certificates, tls, brokersHaveCertificates).findings(admin));
         findings.addAll(security(controllers, answering, ids));
         certificates.addOperator(session);
         findings.addAll(certificates.findings(Instant.now(), brief));
         configurations.forEach(tls::addController);
         findings.addAll(tls.findings());
-        if (brief) {
-            findings.removeIf(GroupRisks::repeatsPlacement);
-        }
         return brief ? Finding.withOneVerdictEach(findings) : findings;
     }
 
@@ -93,7 +91,7 @@ public final class Doctor {
                         "repeat the command as an administrator"));
     }
 
-    private List<Finding> brokers(Controllers controllers, long nowWallMs) {
+    private List<Finding> brokers(Controllers controllers, boolean brief) {
         try {
             List<GroupStatus> groups = Groups.all(controllers, "");
             certificates.addBrokers(groups);
@@ -101,18 +99,9 @@ public final class Doctor {
             brokersHaveCertificates = groups.stream()
                     .flatMap(group -> group.getReplicasList().stream())
                     .anyMatch(replica -> replica.getCertificateExpiryMs() > 0);
-            List<Finding> findings = new ArrayList<>(new GroupRisks(groups, nowWallMs).findings());
-            findings.addAll(new ClientRisks(groups).findings());
-            for (String warning : ReplicaRelease.warnings(ReplicaRelease.of(groups))) {
-                findings.add(new Finding(
-                        "brokers",
-                        warning,
-                        "run a tested RocketMQ release, or upgrade the agent; mqctl features lists the versions"));
-            }
-            return findings;
+            return new GroupFindings(groups, brief).findings();
         } catch (CallException e) {
-            return List.of(new Finding(
-                    "brokers", "cannot read the brokers' RocketMQ versions: " + e.getMessage(), "mqctl status"));
+            return List.of(new Finding("brokers", "cannot read the groups: " + e.getMessage(), "mqctl status"));
         }
     }
 

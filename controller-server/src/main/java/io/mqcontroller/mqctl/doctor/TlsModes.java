@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 /** Collects which servers require TLS, for each kind of port. The controllers' main port is reported with their authentication. */
 @NullMarked
 final class TlsModes {
-    static final String REQUIRING_TLS = "see \"Requiring TLS of applications\" in docs/security.md";
+    private static final String REQUIRING_TLS = "see \"Requiring TLS of applications\" in docs/security.md";
     private static final String ENCRYPTING = "see \"Encrypted replication\" in docs/security.md";
     private static final String WHAT = "TLS";
 

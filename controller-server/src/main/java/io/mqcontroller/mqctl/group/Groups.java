@@ -1,5 +1,6 @@
 package io.mqcontroller.mqctl.group;
 
+import io.mqcontroller.controller.decide.RiskKind;
 import io.mqcontroller.proto.controller.AnnounceRequest;
 import io.mqcontroller.proto.controller.AssessmentOptions;
 import io.mqcontroller.proto.controller.ClientFrame;
@@ -12,9 +13,11 @@ import io.mqcontroller.proto.controller.GroupsRequest;
 import io.mqcontroller.proto.controller.OperatorRequest;
 import io.mqcontroller.proto.controller.Procedure;
 import io.mqcontroller.proto.controller.ReplicaStatus;
+import io.mqcontroller.proto.controller.Risk;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.ExitCode;
+import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -131,6 +134,21 @@ public final class Groups {
         return group.getCluster() + "/" + group.getBrokerName();
     }
 
+    /** The group's risks that have this code. */
+    public static List<Risk> risks(GroupStatus group, String code) {
+        return group.getRisksList().stream()
+                .filter(risk -> risk.getCode().equals(code))
+                .toList();
+    }
+
+    /** The settings that a change of the master would change for clients. Warns if the leader is too old to compare them. */
+    public static List<Risk> differingSettings(GroupStatus group, PrintStream err) {
+        if (!risks(group, OlderLeader.RISKS_UNKNOWN).isEmpty()) {
+            err.println("warning: the replicas' settings were not compared, because the leader runs 0.7.0");
+        }
+        return risks(group, RiskKind.SETTINGS_DIFFER.name());
+    }
+
     public static Eligibility eligibility(GroupStatus group, long id) throws CallException {
         if (!group.getAssessment().containsReplicas(id)) {
             throw new CallException(ExitCode.PRECONDITION, unknownReplica(group, id));
@@ -166,13 +184,18 @@ public final class Groups {
     }
 
     private static GroupsReply page(Controllers controllers, GroupsRequest.Builder request) throws CallException {
-        return controllers
+        GroupsReply page = controllers
                 .askLeader(
                         false,
                         () -> ClientFrame.newBuilder()
                                 .setOperator(OperatorRequest.newBuilder().setGroups(request)))
                 .getOperator()
                 .getGroups();
+        return page.toBuilder()
+                .clearGroups()
+                .addAllGroups(
+                        page.getGroupsList().stream().map(OlderLeader::complete).toList())
+                .build();
     }
 
     private static GroupsReply ask(Controllers controllers, GroupsRequest.Builder request) throws CallException {

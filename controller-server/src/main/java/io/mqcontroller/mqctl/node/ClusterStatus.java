@@ -1,7 +1,6 @@
 package io.mqcontroller.mqctl.node;
 
-import io.mqcontroller.controller.state.GroupProblem;
-import io.mqcontroller.controller.state.GroupProblem.Effect;
+import io.mqcontroller.mqctl.group.OlderLeader;
 import io.mqcontroller.mqctl.report.Problems;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ElectionPause;
@@ -12,6 +11,7 @@ import io.mqcontroller.proto.controller.NodeStatusReply;
 import io.mqcontroller.proto.controller.NodeStatusRequest;
 import io.mqcontroller.proto.controller.OperatorRequest;
 import io.mqcontroller.proto.controller.StatusCode;
+import io.mqcontroller.shared.text.Plural;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.Controllers.Answer;
@@ -227,27 +227,18 @@ public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers, boolean 
         return leader().filter(NodeStatusReply::hasPause).map(NodeStatusReply::getPause);
     }
 
-    /** Says why no group is known to serve clients, if the leader's summary names no critical problem as the cause. */
+    /** Says why the leader's summary fails the health check, unless the cause is a critical problem of a group. */
     public Optional<String> whyNoGroupServes() {
-        return problems().map(summary -> switch (summary.getCode()) {
-            case "NO_GROUPS" -> "no broker has registered; " + CHECK_BROKERS;
-            case "NO_FIRST_MASTER" ->
-                summary.getAffected() < summary.getGroups()
-                        ? null
-                        : "no group has elected its first master; \"mqctl group list\" shows why";
+        return problems().filter(OlderLeader::failsHealth).map(summary -> switch (summary.getCode()) {
+            case "NO_GROUPS" ->
+                "no broker has registered; "
+                        + (summary.getStarting() == 0
+                                ? CHECK_BROKERS
+                                : Plural.count(summary.getStarting(), "broker is", "brokers are") + " still starting");
+            case "NO_FIRST_MASTER" -> "no group has elected its first master; \"mqctl group list\" shows why";
             case "NO_LEADER", "UNKNOWN" -> "the new leader has not assessed the groups yet; repeat the command";
             default -> null;
         });
-    }
-
-    /** The summary names the worst effect. One that only a newer leader knows fails if it is critical. */
-    private boolean allGroupsServe() {
-        return whyNoGroupServes().isEmpty()
-                && problems()
-                        .map(problems -> Effect.of(problems.getCode())
-                                .map(worst -> worst.health() == GroupProblem.Health.PASSES)
-                                .orElse(problems.getCritical() == 0))
-                        .orElse(true);
     }
 
     /** The same cluster without the leader's summary of the groups. */
@@ -268,7 +259,10 @@ public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers, boolean 
         if (leader().isEmpty()) {
             return Health.DOWN;
         }
-        return nodes.stream().allMatch(Node::isSound) && allGroupsServe() ? Health.OK : Health.DEGRADED;
+        return nodes.stream().allMatch(Node::isSound)
+                        && problems().filter(OlderLeader::failsHealth).isEmpty()
+                ? Health.OK
+                : Health.DEGRADED;
     }
 
     /** What is wrong; empty if nothing is. */

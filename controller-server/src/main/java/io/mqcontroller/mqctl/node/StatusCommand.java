@@ -69,16 +69,13 @@ public final class StatusCommand extends SessionCommand {
     public Integer call() throws CallException {
         Controllers controllers = session().controllers();
         ClusterStatus cluster = ClusterStatus.ask(controllers);
-        List<Cell> incidents = cluster.problems()
-                .map(problems -> IncidentLines.of(controllers, problems))
-                .orElse(List.of());
-        Report report = report(cluster, incidents);
-        if (session().isForPeople() && cluster.leads()) {
-            GroupOverview.addTo(
-                    report,
-                    controllers,
-                    cluster.problems().map(GroupProblems::getWorstList).orElse(List.of()));
-        }
+        GroupOverview groups = session().isForPeople() && cluster.leads()
+                ? GroupOverview.ask(
+                        controllers,
+                        cluster.problems().map(GroupProblems::getWorstList).orElse(List.of()))
+                : GroupOverview.NONE;
+        Report report = report(cluster, groups.incidents());
+        groups.addTableTo(report);
         session().print(report);
         return (cluster.leads() ? ExitCode.OK : ExitCode.UNAVAILABLE).number();
     }

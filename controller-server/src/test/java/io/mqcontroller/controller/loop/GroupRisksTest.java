@@ -200,4 +200,51 @@ class GroupRisksTest {
                 .getRemedy()
                 .startsWith("set flushDiskType = SYNC_FLUSH (in broker.conf, then mqctl roll)"));
     }
+
+    @Test
+    void withOneOfThreeMachinesOffTheToolsSayThatTheNextLossStopsWrites() {
+        startSafeGroup("10.0.0.1", "10.0.0.2", "10.0.0.3");
+        for (int id = 1; id <= 3; id++) {
+            configure(id, settings -> settings.setMinInSyncReplicas(2));
+            report(id, status -> status.setCompanion(CompanionState.COMPANION_READY));
+        }
+        agents.all.remove(replicas.get(2));
+        agents.pass(15_000);
+        String messages = "keeps its messages after a crash, a power cut, a lost disk or a lost machine: yes";
+        String writes = "a lost machine: no (fewer in-sync replicas than minInSyncReplicas would be left";
+
+        try (CoreMqctl ctl = new CoreMqctl(h)) {
+            ctl.expect(
+                    1,
+                    "doctor",
+                    "ok     durability: C/g: " + messages,
+                    "warn   availability: C/g: keeps accepting writes",
+                    writes);
+            ctl.expect(
+                    0,
+                    "group describe g",
+                    messages,
+                    writes,
+                    "not safe to lose: 10.0.0.1, 10.0.0.2\n",
+                    "replicas 1,2: the companion is ready");
+        }
+    }
+
+    @Test
+    void doctorWarnsPeopleOnceOfASharedMachine() {
+        startSafeGroup("10.0.0.1", "10.0.0.1");
+        try (CoreMqctl ctl = new CoreMqctl(h)) {
+            String brief = ctl.run("doctor").text();
+            assertTrue(brief.contains("several replicas run on 10.0.0.1") && !brief.contains("durability"), brief);
+            ctl.expect(1, "doctor -o json", "a lost machine: no (all in-sync replicas are on one host)");
+
+            configure(1, settings -> settings.setSyncFlush(false));
+            configure(2, settings -> settings.setSyncFlush(false));
+            ctl.expect(
+                    1,
+                    "doctor",
+                    "after a power cut: no",
+                    "-> set flushDiskType = SYNC_FLUSH (in broker.conf, then mqctl roll)");
+        }
+    }
 }

@@ -4,7 +4,7 @@ import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.group.status.GroupReports;
-import io.mqcontroller.mqctl.group.status.SettingDifferences;
+import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.proto.controller.AssessmentOptions;
@@ -171,9 +171,9 @@ public final class SwitchOverCommand extends SessionCommand {
         }
         Report report =
                 new Report("SwitchOverForeseen").field("possible", true).line("possible: " + effect(group, replica));
-        SettingDifferences.in(group)
-                .values()
-                .forEach(difference -> report.line("warning: " + difference, Tone.WARNING));
+        Groups.differingSettings(group, session().err())
+                .forEach(risk ->
+                        report.line("warning: " + Cell.text(risk.getText()).shown(), Tone.WARNING));
         return report;
     }
 

@@ -8,7 +8,6 @@ import io.mqcontroller.mqctl.admin.Subscription;
 import io.mqcontroller.mqctl.admin.Topic;
 import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.group.status.GroupCheck;
-import io.mqcontroller.mqctl.group.status.SettingDifferences;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
@@ -16,6 +15,7 @@ import io.mqcontroller.mqctl.report.Units;
 import io.mqcontroller.proto.controller.GroupPhase;
 import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.Procedure;
+import io.mqcontroller.proto.controller.Risk;
 import io.mqcontroller.shared.text.Plural;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
@@ -117,11 +117,12 @@ public final class AddGroupCommand extends ScalingCommand {
             obstacles.add("the group is being retired; run \"mqctl group retire " + name + " --cancel --yes\" first");
         }
 
-        SettingDifferences.in(details).forEach((key, difference) -> {
+        for (Risk difference : Groups.differingSettings(details, session().err())) {
+            String key = difference.getValuesOrDefault("key", "");
             if (!acceptedSettings.contains(key)) {
-                obstacles.add(difference + "; " + orAccept(key));
+                obstacles.add(Cell.text(difference.getText()).shown() + "; " + orAccept(key));
             }
-        });
+        }
         List<BrokerMetadata> sources = new ArrayList<>();
         Set<String> unconfirmed = new TreeSet<>(routes.pinnedQueues().keySet());
         unconfirmed.removeAll(ordered);

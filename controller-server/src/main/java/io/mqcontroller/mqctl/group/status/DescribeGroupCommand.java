@@ -19,7 +19,7 @@ public final class DescribeGroupCommand extends SessionCommand {
 
     @Override
     public Integer call() throws CallException {
-        session().print(GroupReports.describe(Groups.named(session().controllers(), name)));
+        session().print(GroupDescription.of(Groups.named(session().controllers(), name)));
         return ExitCode.OK.number();
     }
 }

@@ -1,10 +1,10 @@
 package io.mqcontroller.mqctl.group.status;
 
 import io.mqcontroller.controller.state.GroupProblem.Check;
+import io.mqcontroller.controller.state.GroupProblem.Reason;
 import io.mqcontroller.controller.state.Unfitness;
 import io.mqcontroller.mqctl.group.WorkReports;
 import io.mqcontroller.mqctl.report.Cell;
-import io.mqcontroller.proto.controller.GroupProblem;
 import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.LagSource;
 import io.mqcontroller.proto.controller.ReplicaStatus;
@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Checks that a group has a master, and that its slaves are alive, keep up and could take over.
+ * Lists what the leader finds wrong with a group, and the replicas whose heartbeat or lag exceeds the caller's limits.
  *
  * @param maxAge of a heartbeat, and of the moment when a slave was last caught up
  * @param maxBehind the maximum lag of a slave, in messages
@@ -32,25 +32,23 @@ public record GroupCheck(Duration maxAge, long maxBehind, boolean acceptsReadOnl
     /** Returns what is wrong with the group and with the selected replicas. */
     public List<String> troublesOf(GroupStatus group, Predicate<ReplicaStatus> selected) {
         List<String> troubles = new ArrayList<>();
-        switch (GroupReports.stateOf(group)) {
-            case NEW -> troubles.add("the group has not elected its first master yet");
-            case NO_MASTER -> {
-                GroupProblem problem = group.getReplicaProblem();
-                if (!GroupReports.hasLiveMaster(group)) {
-                    troubles.add("the group has no live master");
-                } else if (GroupReports.checkOf(group) != Check.FAILS) {
-                    troubles.add("the group " + GroupReports.withoutName(group, problem));
-                }
-            }
-            default -> {
-                // Its replicas tell.
-            }
+        if (group.getState().equals("new")) {
+            troubles.add("the group has not elected its first master yet");
+        } else if (!GroupReports.hasLiveMaster(group)) {
+            troubles.add("the group has no live master");
+        } else if (!group.getAssessment().getAcceptsWrites() && !failsOnlyTheCommand(group)) {
+            troubles.add("the group " + GroupReports.withoutName(group, group.getReplicaProblem()));
         }
         if (!group.getTrouble().isEmpty()) {
             troubles.add(group.getTrouble());
         }
         troubles.addAll(troublesOfReplicas(group, selected));
         return troubles;
+    }
+
+    /** Whether the leader lets a roll or a rebuild continue beside the group's problem, which still fails {@code group check}. */
+    static boolean failsOnlyTheCommand(GroupStatus group) {
+        return group.getReplicaProblem().getCheck().equals(Check.FAILS.name());
     }
 
     /** Returns what is wrong with the selected replicas. */
@@ -98,7 +96,7 @@ public record GroupCheck(Duration maxAge, long maxBehind, boolean acceptsReadOnl
         if (!inPlace) {
             return "is not in the SyncStateSet, so it cannot take over";
         }
-        boolean unfit = GroupReports.lacksSuccessor(group)
+        boolean unfit = GroupReports.has(group, Reason.NO_OTHER_IN_SYNC)
                 && !replica.getLearner()
                 && !(acceptsReadOnly && group.getReplicasList().stream().anyMatch(GroupCheck::isReadOnlySlave));
         return unfit ? "is unfit to take over, and no other slave is fit; see mqctl group describe" : "";

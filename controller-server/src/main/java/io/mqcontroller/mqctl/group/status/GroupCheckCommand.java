@@ -1,6 +1,5 @@
 package io.mqcontroller.mqctl.group.status;
 
-import io.mqcontroller.controller.state.GroupProblem.Check;
 import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.client.Waiting;
@@ -133,7 +132,7 @@ public final class GroupCheckCommand extends SessionCommand {
     private List<String> troublesOf(GroupStatus group) {
         List<String> troubles =
                 new ArrayList<>(new GroupCheck(maxAge, maxBehind, false).troublesOf(group, replica -> true));
-        if (GroupReports.checkOf(group) == Check.FAILS) {
+        if (GroupCheck.failsOnlyTheCommand(group)) {
             troubles.add("the group " + GroupReports.withoutName(group, group.getReplicaProblem()));
         }
         return troubles;

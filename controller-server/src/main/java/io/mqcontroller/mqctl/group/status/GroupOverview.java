@@ -1,9 +1,11 @@
 package io.mqcontroller.mqctl.group.status;
 
 import io.mqcontroller.mqctl.group.Groups;
+import io.mqcontroller.mqctl.group.Loss;
 import io.mqcontroller.mqctl.group.ReplicaNames;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Cell.Tone;
+import io.mqcontroller.mqctl.report.Pauses;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
 import io.mqcontroller.proto.controller.GroupName;
@@ -13,47 +15,88 @@ import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Shows groups with the hosts of their master and slaves, for {@code status}. Its size and cost do not grow with the cluster. */
+/**
+ * Shows groups with the hosts of their master and slaves, for {@code status}. Its size and cost do not grow with the cluster.
+ *
+ * @param groups the most severe problem first
+ * @param remark says why other groups are missing
+ */
 @NullMarked
-public final class GroupOverview {
+public record GroupOverview(List<GroupStatus> groups, Optional<Cell> remark) {
+    public static final GroupOverview NONE = new GroupOverview(List.of(), Optional.empty());
+
     private static final int MAX_GROUPS = 20;
 
     /** Each costs a request. */
     private static final int MAX_WORST = 5;
 
-    private GroupOverview() {}
+    private static final Set<String> INCIDENTS = Set.of("MESSAGES_LOST", "ELECTIONS_PAUSED", "FAILOVER_PAUSED");
 
     /** @param worst the leader's most severe problems, whose groups are shown even if they are not among the first */
-    public static void addTo(Report report, Controllers controllers, List<GroupProblem> worst) {
+    public static GroupOverview ask(Controllers controllers, List<GroupProblem> worst) {
         try {
             GroupsReply first = Groups.first(controllers, MAX_GROUPS);
             Map<GroupName, GroupStatus> groups = new LinkedHashMap<>();
             first.getGroupsList().forEach(group -> groups.put(group.getGroup(), group));
-            for (GroupProblem problem : worst.subList(0, Math.min(MAX_WORST, worst.size()))) {
+            Stream<GroupProblem> incidents = worst.stream().filter(problem -> INCIDENTS.contains(problem.getCode()));
+            for (GroupProblem problem : Stream.concat(worst.stream().limit(MAX_WORST), incidents.limit(MAX_WORST))
+                    .toList()) {
                 if (first.getMore() && !groups.containsKey(problem.getGroup())) {
                     Groups.matching(controllers, Groups.name(problem.getGroup()))
                             .getGroupsList()
                             .forEach(group -> groups.put(group.getGroup(), group));
                 }
             }
-            if (!groups.isEmpty()) {
-                report.table(table(groups.values().stream()
-                        .sorted(GroupOrder.severity.comparator())
-                        .limit(MAX_GROUPS)
-                        .toList()));
-            }
-            if (first.getMore()) {
-                report.line("Only " + MAX_GROUPS + " groups are shown. All groups: mqctl group list");
-            }
+            return new GroupOverview(
+                    groups.values().stream()
+                            .sorted(GroupOrder.severity.comparator())
+                            .toList(),
+                    first.getMore()
+                            ? Optional.of(
+                                    Cell.of("Only " + MAX_GROUPS + " groups are shown. All groups: mqctl group list"))
+                            : Optional.empty());
         } catch (CallException e) {
-            report.line("The groups are unknown: " + e.getMessage(), Tone.WARNING);
+            return new GroupOverview(
+                    List.of(), Optional.of(Cell.of("The groups are unknown: " + e.getMessage(), Tone.WARNING)));
         }
+    }
+
+    /** Lists the losses and pauses of a few groups, because the headline names only the worst problem. */
+    public List<Cell> incidents() {
+        List<Cell> lines = new ArrayList<>();
+        groups.stream()
+                .filter(GroupStatus::hasLost)
+                .limit(MAX_WORST)
+                .forEach(group -> lines.add(
+                        Cell.of(Groups.name(group.getGroup()) + ": " + GroupReports.total(group.getLost()), Tone.BAD)));
+        if (groups.stream().flatMap(group -> Loss.recordedIn(group).stream()).anyMatch(Loss::isOpen)) {
+            lines.add(Cell.of("All losses: mqctl group truncated list"));
+        }
+        groups.stream()
+                .filter(group -> group.hasPause() && !group.getPause().getAllGroups())
+                .limit(MAX_WORST)
+                .forEach(group -> lines.add(Cell.of(
+                        Groups.name(group.getGroup()) + ": "
+                                + Pauses.line(group.getPause()).shown(),
+                        Tone.WARNING)));
+        return lines;
+    }
+
+    public void addTableTo(Report report) {
+        if (!groups.isEmpty()) {
+            report.table(table(groups.subList(0, Math.min(MAX_GROUPS, groups.size()))));
+        }
+        remark.ifPresent(report::line);
     }
 
     private static Table table(List<GroupStatus> groups) {

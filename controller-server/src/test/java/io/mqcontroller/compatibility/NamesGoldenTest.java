@@ -1,8 +1,9 @@
 package io.mqcontroller.compatibility;
 
 import io.mqcontroller.controller.history.EventCause;
-import io.mqcontroller.controller.history.HistoryEvent;
 import io.mqcontroller.controller.state.GroupProblem;
+import io.mqcontroller.controller.state.Observed;
+import io.mqcontroller.proto.controller.EventKind;
 import io.mqcontroller.raft.compatibility.GoldenFiles;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -70,8 +71,11 @@ class NamesGoldenTest {
     @Test
     void historyEventsAndProblemsKeepTheirNames() {
         List<String> facts = new ArrayList<>();
-        Stream.of(HistoryEvent.Kind.values()).forEach(kind -> facts.add("event " + kind.name()));
-        Stream.of(EventCause.Code.values()).forEach(code -> facts.add("cause " + code.name()));
+        Stream.of(EventKind.values())
+                .filter(kind -> kind != EventKind.UNRECOGNIZED && kind.getNumber() > 0)
+                .forEach(kind -> facts.add("event " + kind.name()));
+        Stream.of(EventCause.values()).forEach(code -> facts.add("cause " + code.name()));
+        Stream.of(Observed.values()).forEach(code -> facts.add("observed " + code.name()));
         Stream.of(GroupProblem.Reason.values()).forEach(reason -> facts.add("problem " + reason.name()));
         GoldenFiles.assertCompatible("events-and-problems", facts);
     }

@@ -4,14 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.mqctl.group.events.EventReports;
-import io.mqcontroller.mqctl.group.events.Events;
 import io.mqcontroller.mqctl.report.Format;
 import io.mqcontroller.mqctl.report.Renderer;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.EventKind;
 import io.mqcontroller.proto.controller.EventsReply;
+import io.mqcontroller.proto.controller.FailoverLoss;
 import io.mqcontroller.proto.controller.GroupName;
+import io.mqcontroller.proto.controller.Observation;
 import io.mqcontroller.proto.controller.OperatorReply;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
@@ -37,7 +38,6 @@ class EventsTest {
             .addSyncStateSet(2)
             .setSyncStateSetEpoch(9)
             .setCause("master dead")
-            .setDecidedHere(true)
             .addInputs("2, in sync: alive, epoch 4, offset 500")
             .setDurationMs(130)
             .putAddresses(1, "10.0.0.6:10911")
@@ -55,18 +55,9 @@ class EventsTest {
     private static Event heardOf(long atWallMs) {
         return ELECTION.toBuilder()
                 .setAtWallMs(atWallMs)
-                .setDecidedHere(false)
                 .clearInputs()
                 .clearDurationMs()
                 .build();
-    }
-
-    @Test
-    void whatSeveralTellIsToldOnceByTheOneThatKnowsMost() {
-        assertEquals(List.of(LEADER, ELECTION), Events.merge(List.of(heardOf(1), ELECTION, heardOf(2), LEADER)));
-        assertEquals(List.of(heardOf(3)), Events.merge(List.of(heardOf(0), heardOf(7), heardOf(3))));
-        Event later = LEADER.toBuilder().setIndex(11).setAtWallMs(5).build();
-        assertEquals(List.of(later), Events.merge(List.of(LEADER, later)));
     }
 
     @Test
@@ -109,17 +100,14 @@ class EventsTest {
                 .setCause("operator")
                 .setWhat("n3 votes: voters [n0, n1, n3]")
                 .build();
-        Event sameMembers =
-                members.toBuilder().setIndex(20).setAtWallMs(1_700_000_004_000L).build();
-        List<Event> merged = Events.merge(List.of(set, elsewhere, drained, drained, members, sameMembers));
-        assertEquals(List.of(set, elsewhere, drained, members), merged);
+        List<Event> events = List.of(set, elsewhere, drained, members);
         assertEquals("""
                 TIME                     INDEX  EVENT            GROUP       CHANGE                                      CAUSE                   TOOK
                 2023-11-14 22:13:21.000  12     config changed   -           n1: enableElectUncleanMaster false -> true  operator at 10.0.0.9:5  -
                 2023-11-14 22:13:21.000  12     config changed   -           n2: enableElectUncleanMaster false -> true  operator at 10.0.0.9:5  -
                 2023-11-14 22:13:22.000  13     replica drained  C/broker-a  replica 2                                   operator                -
                 2023-11-14 22:13:23.000  14     members changed  -           n3 votes: voters [n0, n1, n3]               operator                -
-                """, new Renderer(Format.table, false).render(EventReports.list(merged, false, ZoneOffset.UTC)));
+                """, new Renderer(Format.table, false).render(EventReports.list(events, false, ZoneOffset.UTC)));
     }
 
     @Test
@@ -133,6 +121,8 @@ class EventsTest {
                 .setWhat("switch over to 2")
                 .setCause("operator")
                 .setAskedBy("admin (certificate) 10.0.0.9:33566")
+                .setUser("admin")
+                .setSourceHost("10.0.0.9")
                 .build();
         try (CtlHarness ctl = new CtlHarness(request -> answer(election, asked))) {
             ctl.expect(0, "events --inputs");
@@ -186,6 +176,49 @@ class EventsTest {
                             .render(EventReports.line(event.build(), ZoneOffset.ofHours(8)));
                     assertTrue(line.contains(sentence), line);
                 });
+    }
+
+    private static Event.Builder observed(Event.Builder event, String code, String text) {
+        return event.setObserved(Observation.newBuilder().setCode(code).setText(text));
+    }
+
+    private static String sentence(Event.Builder event) {
+        String line = new Renderer(Format.table, false)
+                .render(EventReports.line(event.clearDurationMs().build(), ZoneOffset.UTC));
+        return line.substring(line.indexOf("  ") + 2)
+                .replace("C/broker-a: ", "")
+                .strip();
+    }
+
+    @Test
+    void aSentenceSaysWhatWasObservedWhoAskedAndWhatWasLost() {
+        assertEquals(
+                "10.0.0.6 failed (its process exited); 10.0.0.5 is master; no acknowledged message was lost",
+                sentence(observed(ELECTION.toBuilder(), "EXITED", "its process exited")
+                        .setLoss(FailoverLoss.newBuilder().setText("no acknowledged message was lost"))));
+        assertEquals(
+                "10.0.0.6 failed (no heartbeat for 2.0 s); 10.0.0.5 is master (operator alice from 10.0.0.7)",
+                sentence(observed(ELECTION.toBuilder(), "NO_HEARTBEAT", "no heartbeat for 2.0 s")
+                        .setCause("operator")
+                        .setAskedBy("alice (secret) 10.0.0.7:4")
+                        .setUser("alice")
+                        .setSourceHost("10.0.0.7")));
+        assertEquals(
+                "10.0.0.6 stopped gracefully; 10.0.0.5 is master",
+                sentence(observed(ELECTION.toBuilder(), "STOPPED", "it stopped gracefully")
+                        .setCause("master resigned")));
+        assertEquals(
+                "10.0.0.6 became unfit (its disk is full); 10.0.0.5 is master",
+                sentence(observed(ELECTION.toBuilder(), "DISK_FULL", "its disk is full")
+                        .setCause("master unfit")));
+        assertEquals(
+                "10.0.0.5 went down (its process exited)",
+                sentence(observed(ELECTION.toBuilder(), "EXITED", "its process exited")
+                        .setKind(EventKind.REPLICA_DOWN)
+                        .setBrokerId(2)));
+        assertEquals(
+                "controller n2 returned",
+                sentence(LEADER.toBuilder().setKind(EventKind.CONTROLLER_UP).setController("n2")));
     }
 
     @Test

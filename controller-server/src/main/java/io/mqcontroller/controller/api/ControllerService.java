@@ -9,11 +9,13 @@ import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Lifecycle;
 import io.mqcontroller.controller.state.MessageLoss;
+import io.mqcontroller.controller.state.Observed;
 import io.mqcontroller.controller.state.Origin;
 import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.controller.state.Unfitness;
 import io.mqcontroller.proto.controller.AgentStatus;
+import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.StartingBroker;
 import java.util.List;
@@ -29,6 +31,12 @@ import java.util.concurrent.CompletionStage;
  * majority when they go out.
  */
 public interface ControllerService {
+    /** The same service for the requests of this operator, whom the events that they cause will name. */
+    ControllerService askedBy(String by);
+
+    /** Adds an event of this controller to the history of all controllers, as soon as there is a leader. Every member takes it in. */
+    void tell(Event event);
+
     /** Code 1012. The id that a new replica should apply for; reserves nothing. 1 for an unknown group. */
     CompletionStage<Reply<Long>> nextBrokerId(GroupKey group);
 
@@ -184,10 +192,11 @@ public interface ControllerService {
         }
     }
 
-    /** @param masterEpoch under which it was master */
-    record BrokerEnded(GroupKey group, BrokerId id, int masterEpoch, OptionalLong downMs, Origin origin) {
+    /** @param masterEpoch under which it was master; 0 if it was not */
+    record BrokerEnded(
+            GroupKey group, BrokerId id, int masterEpoch, OptionalLong downMs, Observed observed, Origin origin) {
         public BrokerEnded(GroupKey group, BrokerId id, int masterEpoch, OptionalLong downMs) {
-            this(group, id, masterEpoch, downMs, Origin.INTERNAL);
+            this(group, id, masterEpoch, downMs, Observed.EXITED, Origin.INTERNAL);
         }
     }
 

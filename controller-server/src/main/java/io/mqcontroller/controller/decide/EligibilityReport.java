@@ -10,7 +10,9 @@ import io.mqcontroller.controller.state.ReplicaReport;
 import io.mqcontroller.controller.state.SyncStateSet;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Explains to operators why a replica, or all of a group, can't become master. */
@@ -198,11 +200,14 @@ public final class EligibilityReport {
      * The data on which an election is decided, one line for each replica, for instance {@code 2, in sync: alive, epoch
      * 3, offset 500}.
      */
-    public static List<String> inputs(BrokerGroup group, LivenessView live) {
+    public static List<String> inputs(
+            BrokerGroup group, LivenessView live, Function<BrokerId, Optional<String>> whyDown) {
         Candidates candidates = new Candidates(group, live);
         return group.replicas().keySet().stream()
                 .map(id -> id + ", " + membership(group, candidates, id) + ": "
-                        + life(live.of(id)) + ", epoch " + live.of(id).epoch() + ", offset "
+                        + life(live.of(id))
+                        + whyDown.apply(id).map(code -> " (" + code + ")").orElse("") + ", epoch "
+                        + live.of(id).epoch() + ", offset "
                         + live.of(id).maxOffset() + doubts(candidates, id))
                 .toList();
     }

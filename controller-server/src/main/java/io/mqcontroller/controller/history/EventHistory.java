@@ -1,175 +1,221 @@
 package io.mqcontroller.controller.history;
 
-import io.mqcontroller.controller.history.HistoryEvent.Kind;
+import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.Replica;
+import io.mqcontroller.proto.controller.Event;
+import io.mqcontroller.proto.controller.EventKind;
+import io.mqcontroller.proto.controller.EventsReply;
+import io.mqcontroller.proto.controller.EventsRequest;
+import io.mqcontroller.proto.controller.GroupName;
+import io.mqcontroller.proto.controller.SavedHistory;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.Iterator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Keeps the newest events that this controller has seen, with the time of day. Changes of SyncStateSets can be frequent, so they
- * displace other events from only half of the capacity. Any thread.
+ * Keeps the newest events. What it keeps depends only on what it was given, so controllers that have applied the same entries have
+ * the same history. Changes of SyncStateSets and of conditions can be frequent, so together they displace other events from only half of
+ * the capacity. Any thread.
  */
-public final class EventHistory implements HistorySink {
-    private static final Comparator<HistoryEvent> LOG_ORDER = Comparator.comparingLong(HistoryEvent::term)
-            .thenComparingLong(HistoryEvent::index)
-            .thenComparingInt(HistoryEvent::ordinal);
+public final class EventHistory {
+    private static final int DEFAULT_LIMIT = 500;
 
     private final int capacity;
-    private final LongSupplier wallMs;
     private final Deque<Slot> setChanges = new ArrayDeque<>();
+    private final Deque<Slot> conditions = new ArrayDeque<>();
     private final Deque<Slot> others = new ArrayDeque<>();
-    private Optional<HistoryEvent> lastRestoredRecord = Optional.empty();
-    private long lastRestoredTerm = -1;
-    private long lastRestoredMembersIndex = -1;
-    private long count;
-    private long amendments;
-    private long setChangeCount;
-    private volatile Runnable listener = () -> {};
+    private final Map<Optional<GroupKey>, Deque<Slot>> byGroup = new HashMap<>();
+    private long nextNumber;
+    private long coveredIndex;
 
-    /** @param wallMs clock for the time of day, for display only */
-    public EventHistory(int capacity, LongSupplier wallMs) {
+    /** @param capacity 0 turns the history off */
+    public EventHistory(int capacity) {
         this.capacity = capacity;
-        this.wallMs = wallMs;
     }
-
-    /** @param atWallMs when this controller saw the event; 0 if that is not known */
-    public record Seen(HistoryEvent event, long atWallMs) {}
 
     /**
-     * @param events the oldest first
-     * @param count of all events since the start
+     * Holds the events that were added or amended after a cursor, the oldest first.
+     *
+     * @param index the cursor for the next call; it is a Raft index, and so valid on every controller
      */
-    public record Newest(List<Seen> events, long count) {
-        public Newest {
-            events = List.copyOf(events);
-        }
-    }
+    public record Changes(List<Event> events, long index) {}
 
     private static final class Slot {
         final long number;
-        Seen seen;
+        final Optional<GroupKey> group;
+        Event event;
 
-        Slot(long number, Seen seen) {
+        Slot(long number, Event event) {
             this.number = number;
-            this.seen = seen;
+            this.event = event;
+            group = groupOf(event);
         }
     }
 
-    /** Takes in the events from before a restart. Call it before the Raft log is replayed, which then does not repeat them. */
-    public synchronized void restore(List<Seen> saved) {
-        for (Seen seen : saved) {
-            keep(seen);
-            HistoryEvent event = seen.event();
-            if (event.kind().isOfRecord()) {
-                lastRestoredRecord = Optional.of(event);
-            } else if (event.kind() == Kind.LEADER_CHANGED) {
-                lastRestoredTerm = event.term();
-            } else if (event.kind() == Kind.MEMBERS_CHANGED) {
-                lastRestoredMembersIndex = event.index();
+    private static Optional<GroupKey> groupOf(Event event) {
+        return event.hasGroup() ? Optional.of(EventFields.keyOf(event.getGroup())) : Optional.empty();
+    }
+
+    boolean isOff() {
+        return capacity == 0;
+    }
+
+    /** Takes in the events and amendments of one Raft entry, unless a restored history already covers it. */
+    synchronized void apply(long index, List<Event> events, List<Event> amendments) {
+        if (index > coveredIndex) {
+            events.forEach(this::add);
+            amendments.forEach(amendment -> amend(index, amendment));
+            coveredIndex = index;
+        }
+    }
+
+    /** Adds an event as it is, unless it has a serial that the history already holds. */
+    public synchronized void add(Event event) {
+        if (isOff() || (event.getSerial() != 0 && hasSerialOf(event))) {
+            return;
+        }
+        Slot slot = new Slot(nextNumber++, event);
+        queueOf(event.getKind()).addLast(slot);
+        byGroup.computeIfAbsent(slot.group, _ -> new ArrayDeque<>(2)).addLast(slot);
+        coveredIndex = Math.max(coveredIndex, event.getIndex());
+        int frequent = setChanges.size() + conditions.size();
+        if (frequent + others.size() > capacity) {
+            Deque<Slot> longest = setChanges.size() >= conditions.size() ? setChanges : conditions;
+            forget((frequent > others.size() ? longest : others).removeFirst());
+        }
+    }
+
+    private Deque<Slot> queueOf(EventKind kind) {
+        return kind == EventKind.SYNC_STATE_SET_CHANGED ? setChanges : isCondition(kind) ? conditions : others;
+    }
+
+    private static boolean isCondition(EventKind kind) {
+        return kind.compareTo(EventKind.REPLICA_DOWN) >= 0 && kind.compareTo(EventKind.MESSAGES_DELETED) <= 0;
+    }
+
+    private void forget(Slot slot) {
+        byGroup.computeIfPresent(slot.group, (_, slots) -> slots.remove(slot) && slots.isEmpty() ? null : slots);
+    }
+
+    private void amend(long index, Event amendment) {
+        newestSlot(
+                        groupOf(amendment),
+                        event -> event.getIndex() == amendment.getIndex()
+                                && event.getOrdinal() == amendment.getOrdinal())
+                .ifPresent(slot -> slot.event = EventFields.amended(slot.event, amendment)
+                        .setAmendedIndex(index)
+                        .build());
+    }
+
+    synchronized boolean hasSerialOf(Event sent) {
+        return newest(
+                        groupOf(sent),
+                        event -> event.getSerial() == sent.getSerial()
+                                && event.getKind() == sent.getKind()
+                                && event.getController().equals(sent.getController()))
+                .isPresent();
+    }
+
+    /** @param group empty for the events without a group */
+    synchronized Optional<Event> newest(Optional<GroupKey> group, Predicate<Event> wanted) {
+        return newestSlot(group, wanted).map(slot -> slot.event);
+    }
+
+    private Optional<Slot> newestSlot(Optional<GroupKey> group, Predicate<Event> wanted) {
+        Deque<Slot> slots = byGroup.get(group);
+        if (slots != null) {
+            for (Slot slot : slots.reversed()) {
+                if (wanted.test(slot.event)) {
+                    return Optional.of(slot);
+                }
             }
         }
+        return Optional.empty();
     }
 
-    @Override
-    public void add(HistoryEvent event) {
-        synchronized (this) {
-            if (wasRestored(event)) {
-                return;
-            }
-            keep(new Seen(event, event.replayed() ? 0 : wallMs.getAsLong()));
-        }
-        listener.run();
-    }
-
-    private boolean wasRestored(HistoryEvent event) {
-        return switch (event.kind()) {
-            case LEADER_CHANGED -> event.term() == lastRestoredTerm;
-            case MEMBERS_CHANGED -> event.index() <= lastRestoredMembersIndex;
-            default ->
-                event.kind().isOfRecord()
-                        && lastRestoredRecord.isPresent()
-                        && LOG_ORDER.compare(event, lastRestoredRecord.get()) <= 0;
-        };
-    }
-
-    private void keep(Seen seen) {
-        boolean setChange = seen.event().kind() == Kind.SYNC_STATE_SET_CHANGED;
-        setChangeCount += setChange ? 1 : 0;
-        (setChange ? setChanges : others).addLast(new Slot(count++, seen));
-        if (setChanges.size() + others.size() > capacity) {
-            (setChanges.size() > others.size() ? setChanges : others).removeFirst();
-        }
-    }
-
-    @Override
-    public void writesResumed(GroupKey group, int masterEpoch, long pausedMs) {
-        if (amend(group, masterEpoch, decided -> decided.withWritesPaused(pausedMs))) {
-            listener.run();
-        }
-    }
-
-    @Override
-    public void sendsFailed(GroupKey group, int masterEpoch, long sends) {
-        if (amend(group, masterEpoch, decided -> decided.withFailedSends(sends))) {
-            listener.run();
-        }
-    }
-
-    private synchronized boolean amend(GroupKey group, int masterEpoch, UnaryOperator<HistoryEvent.Decided> amendment) {
-        for (Iterator<Slot> newestFirst = others.descendingIterator(); newestFirst.hasNext(); ) {
-            Slot slot = newestFirst.next();
-            HistoryEvent event = slot.seen.event();
-            if (event.kind() == Kind.MASTER_CHANGED
-                    && event.after().masterEpoch() == masterEpoch
-                    && group.equals(event.group().orElse(null))) {
-                slot.seen = new Seen(event.amended(amendment), slot.seen.atWallMs());
-                amendments++;
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** How often an event was completed after it was added. */
-    public synchronized long amendments() {
-        return amendments;
-    }
-
-    /** Counts the changes of the history: new events about SyncStateSets, and all others. */
-    public record Revision(long setChanges, long others) {}
-
-    public synchronized Revision revision() {
-        return new Revision(setChangeCount, count - setChangeCount + amendments);
+    /** The events of one group, the oldest first. */
+    synchronized List<Event> of(GroupKey group) {
+        Deque<Slot> slots = byGroup.get(Optional.of(group));
+        return slots == null
+                ? List.of()
+                : slots.stream().map(slot -> slot.event).toList();
     }
 
     /** All events, the oldest first. */
-    public List<Seen> all() {
-        return after(0, capacity).events();
+    public synchronized List<Event> all() {
+        return matching(_ -> true);
     }
 
-    /**
-     * The events after the first {@code seen} ones.
-     *
-     * @param limit of events; if there are more, the newest are returned
-     */
-    public synchronized Newest after(long seen, int limit) {
-        List<Seen> newer = Stream.concat(setChanges.stream(), others.stream())
-                .filter(slot -> slot.number >= seen)
+    private List<Event> matching(Predicate<Event> wanted) {
+        return Stream.of(setChanges, conditions, others)
+                .flatMap(Deque::stream)
+                .filter(slot -> wanted.test(slot.event))
                 .sorted(Comparator.comparingLong(slot -> slot.number))
-                .map(slot -> slot.seen)
+                .map(slot -> slot.event)
                 .toList();
-        return new Newest(newer.subList(Math.max(0, newer.size() - limit), newer.size()), count);
     }
 
-    /** Has {@code action} run after each change, on the thread that makes it: it must return at once, and not throw. */
-    public void whenAdded(Runnable action) {
-        listener = action;
+    /** @param index -1 for all events */
+    public synchronized Changes changedAfter(long index) {
+        return new Changes(
+                index >= coveredIndex
+                        ? List.of()
+                        : matching(event -> Math.max(event.getIndex(), event.getAmendedIndex()) > index),
+                coveredIndex);
+    }
+
+    /** Answers a request. A group also gets the drains of its machines that were too large for an event in each group. */
+    public synchronized EventsReply reply(EventsRequest request, ClusterMetadata metadata) {
+        return EventsReply.newBuilder()
+                .addAllEvents(select(request, metadata))
+                .setIndex(coveredIndex)
+                .build();
+    }
+
+    /** The events of {@link #reply}. */
+    public synchronized List<Event> select(EventsRequest request, ClusterMetadata metadata) {
+        Set<String> machines = metadata.groupsNamed(request.getBrokerName()).stream()
+                .filter(group -> isNamed(EventFields.nameOf(group.key()), request))
+                .flatMap(group -> group.replicas().values().stream())
+                .map(Replica::host)
+                .collect(Collectors.toSet());
+        List<Event> wanted =
+                matching(event -> (request.getAfterIndex() == 0 || event.getIndex() > request.getAfterIndex())
+                        && (isNamed(event.getGroup(), request)
+                                || (machines.contains(event.getMachine()) && !isCondition(event.getKind()))));
+        int limit = request.getLimit() <= 0 ? DEFAULT_LIMIT : request.getLimit();
+        return wanted.subList(Math.max(0, wanted.size() - limit), wanted.size());
+    }
+
+    private static boolean isNamed(GroupName group, EventsRequest request) {
+        return (request.getCluster().isEmpty() || request.getCluster().equals(group.getCluster()))
+                && (request.getBrokerName().isEmpty() || request.getBrokerName().equals(group.getBrokerName()));
+    }
+
+    /** The history for a snapshot; empty if it has no events. */
+    public synchronized Optional<SavedHistory> save() {
+        return byGroup.isEmpty()
+                ? Optional.empty()
+                : Optional.of(SavedHistory.newBuilder()
+                        .addAllEvents(all())
+                        .setIndex(coveredIndex)
+                        .build());
+    }
+
+    /** Replaces all events. The Raft entries that the saved history covers add nothing afterwards. */
+    public synchronized void restore(SavedHistory saved) {
+        Stream.of(setChanges, conditions, others).forEach(Deque::clear);
+        byGroup.clear();
+        saved.getEventsList().forEach(this::add);
+        coveredIndex = saved.getIndex();
     }
 }

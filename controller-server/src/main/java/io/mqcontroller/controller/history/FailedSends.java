@@ -5,10 +5,8 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.NullMarked;
 
 /** Adds the sends that the brokers saw fail around an election to its event. Soft state of the leader. */
-@NullMarked
 public final class FailedSends {
     /** Earlier failures belong to the election unless a longer gap separates them from it. */
     private static final long GAP_MS = 10_000;
@@ -16,7 +14,7 @@ public final class FailedSends {
     /** Clients may use the old route for 30 s, and then wait for their last send. */
     private static final long AFTER_ELECTION_MS = 35_000;
 
-    private final HistorySink history;
+    private final NoteWriter notes;
 
     /** Both in the order of their times, so that the expired ones come first. */
     private final Map<GroupKey, Count> beforeElection = new LinkedHashMap<>();
@@ -25,8 +23,8 @@ public final class FailedSends {
 
     private record Count(int masterEpoch, long untilMs, long sends) {}
 
-    FailedSends(HistorySink history) {
-        this.history = history;
+    FailedSends(NoteWriter notes) {
+        this.notes = notes;
     }
 
     /** Takes in the failures that one heartbeat has added. */
@@ -58,7 +56,7 @@ public final class FailedSends {
     private void publish(GroupKey group, Count count) {
         afterElection.put(group, count);
         if (count.sends() > 0) {
-            history.sendsFailed(group, count.masterEpoch(), count.sends());
+            notes.amendElection(group, count.masterEpoch(), event -> event.setFailedSends(count.sends()));
         }
     }
 

@@ -2,134 +2,133 @@ package io.mqcontroller.controller.history;
 
 import static io.mqcontroller.shared.log.Quoted.quoted;
 
-import io.mqcontroller.controller.history.EventCause.Code;
-import io.mqcontroller.controller.history.HistoryEvent.Kind;
-import io.mqcontroller.controller.history.HistoryEvent.Operation;
-import io.mqcontroller.controller.history.HistoryEvent.Roles;
-import io.mqcontroller.controller.replication.DecisionLog;
 import io.mqcontroller.controller.state.BrokerGroup;
+import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.MetadataRecord;
+import io.mqcontroller.proto.controller.Event;
+import io.mqcontroller.proto.controller.EventKind;
+import io.mqcontroller.proto.controller.GroupName;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Turns the records of losses and pauses in one committed batch into events and log lines. */
+/** Turns the records of losses and pauses in one committed entry into events and log lines. */
 final class LossAndPauseEvents {
     private static final Logger LOG = LoggerFactory.getLogger(LossAndPauseEvents.class);
 
-    /** Allows for the difference between the leader's clock and this member's. */
+    /** A leader of 0.7.0 notes no time, and this member's clock may differ from the leader's. */
     private static final long CLOCK_SKEW_MS = 1_000;
 
-    private final DecisionLog.Effect effect;
-    private final boolean replayed;
-    private final long wallMs;
-    private final Consumer<HistoryEvent> history;
+    private final EventHistory history;
+    private final EntryEvents entry;
+    private final ClusterMetadata before;
     private final Map<GroupKey, List<MessageLoss>> losses = new HashMap<>();
-    /** A record can make several events, so they are numbered after all records. */
-    private int ordinal;
 
-    LossAndPauseEvents(DecisionLog.Effect effect, boolean replayed, long wallMs, Consumer<HistoryEvent> history) {
-        this.effect = effect;
-        this.replayed = replayed;
-        this.wallMs = wallMs;
+    LossAndPauseEvents(EventHistory history, EntryEvents entry) {
         this.history = history;
-        ordinal = effect.records().size();
+        this.entry = entry;
+        before = entry.effect.before();
     }
 
     void write() {
-        for (MetadataRecord record : effect.records()) {
+        for (MetadataRecord record : entry.effect.records()) {
             switch (record) {
                 case MetadataRecord.LossesChanged changed -> onLosses(changed);
                 case MetadataRecord.PauseChanged changed ->
-                    onPause(
-                            Optional.of(changed.group()),
-                            effect.before().group(changed.group()).flatMap(BrokerGroup::pause),
-                            changed.pause());
+                    add(
+                            pause(
+                                    "this group",
+                                    before.group(changed.group()).flatMap(BrokerGroup::pause),
+                                    changed.pause()),
+                            changed);
                 case MetadataRecord.GlobalPauseChanged changed ->
-                    onPause(Optional.empty(), effect.before().pause(), changed.pause());
+                    add(pause("all groups", before.pause(), changed.pause()), changed);
                 default -> {}
             }
         }
     }
 
     private void onLosses(MetadataRecord.LossesChanged changed) {
-        List<MessageLoss> before = losses.getOrDefault(
+        List<MessageLoss> known = losses.getOrDefault(
                 changed.group(),
-                effect.before().group(changed.group()).map(BrokerGroup::losses).orElse(List.of()));
+                before.group(changed.group()).map(BrokerGroup::losses).orElse(List.of()));
         losses.put(changed.group(), changed.losses());
         for (MessageLoss loss : changed.losses()) {
-            if (before.stream()
+            if (known.stream()
                     .noneMatch(old -> old.replica().equals(loss.replica())
                             && old.id().equals(loss.id())
                             && old.state() == loss.state())) {
-                onLoss(Optional.of(changed.group()), loss);
+                add(eventOf(loss), changed);
+                if (loss.isOpen() || loss.state() == MessageLoss.State.HARMLESS) {
+                    FailoverLosses.amendment(eventsOf(changed.group()), loss, changed.losses())
+                            .ifPresent(entry.amendments::add);
+                }
             }
         }
     }
 
-    private void onLoss(Optional<GroupKey> group, MessageLoss loss) {
-        Operation what =
-                new Operation(loss.text(), Optional.of(loss.replica()), Optional.empty(), "", Optional.empty());
-        switch (loss.state()) {
-            case OPEN -> add(Kind.MESSAGES_LOST, group, Code.FAILOVER, what);
-            case RECOVERED -> add(Kind.LOSS_RESOLVED, group, Code.RESENT, what);
-            case DISMISSED -> add(Kind.LOSS_RESOLVED, group, Code.OPERATOR, what);
+    /** An unclean election and its estimate are in the same entry. */
+    private List<Event> eventsOf(GroupKey group) {
+        GroupName name = EventFields.nameOf(group);
+        return Stream.concat(
+                        history.of(group).stream(),
+                        entry.events.stream().filter(event -> event.getGroup().equals(name)))
+                .toList();
+    }
+
+    private static Event.Builder eventOf(MessageLoss loss) {
+        Event.Builder event = switch (loss.state()) {
+            case OPEN -> EventCause.FAILOVER.event(EventKind.MESSAGES_LOST);
+            case RECOVERED -> EventCause.RESENT.event(EventKind.LOSS_RESOLVED);
+            case DISMISSED -> EventCause.OPERATOR.event(EventKind.LOSS_RESOLVED);
             case HARMLESS ->
-                add(loss.estimate().isPresent() ? Kind.LOSS_RESOLVED : Kind.TAIL_TRUNCATED, group, Code.HARMLESS, what);
-        }
+                EventCause.HARMLESS.event(
+                        loss.estimate().isPresent() ? EventKind.LOSS_RESOLVED : EventKind.TAIL_TRUNCATED);
+        };
+        loss.truncation().ifPresent(tail -> event.putValues("messages", Long.toString(tail.messages())));
+        return event.setWhat(loss.text())
+                .setBrokerId(loss.replica().value())
+                .putValues("state", loss.state().name())
+                .putValues("bytes", Long.toString(loss.bytes()));
     }
 
-    private void onPause(Optional<GroupKey> group, Optional<ElectionPause> before, Optional<ElectionPause> after) {
-        String scope = group.isPresent() ? "this group" : "all groups";
-        if (after.isPresent()) {
-            ElectionPause pause = after.get();
-            String what = scope + ", until " + Instant.ofEpochSecond(pause.untilWallMs() / 1_000)
-                    + (pause.reason().isEmpty() ? "" : ": " + pause.reason());
-            add(
-                    Kind.ELECTIONS_PAUSED,
-                    group,
-                    Code.OPERATOR,
-                    new Operation(what, Optional.empty(), Optional.empty(), pause.by(), Optional.empty()));
-        } else {
-            boolean expired = before.filter(pause -> pause.untilWallMs() <= wallMs + CLOCK_SKEW_MS)
+    private Event.Builder pause(String scope, Optional<ElectionPause> old, Optional<ElectionPause> now) {
+        if (now.isEmpty()) {
+            long skewMs = entry.effect.notes().getWallMs() == 0 ? CLOCK_SKEW_MS : 0;
+            boolean expired = old.filter(pause -> pause.untilWallMs() <= entry.wallMs + skewMs)
                     .isPresent();
-            add(Kind.ELECTIONS_RESUMED, group, expired ? Code.PAUSE_EXPIRED : Code.OPERATOR, Operation.of(scope));
+            return (expired ? EventCause.PAUSE_EXPIRED : EventCause.OPERATOR)
+                    .event(EventKind.ELECTIONS_RESUMED)
+                    .setWhat(scope);
         }
+        ElectionPause pause = now.get();
+        return EventCause.OPERATOR
+                .event(EventKind.ELECTIONS_PAUSED)
+                .setWhat(scope + ", until " + Instant.ofEpochSecond(pause.untilWallMs() / 1_000)
+                        + (pause.reason().isEmpty() ? "" : ": " + pause.reason()))
+                .setAskedBy(pause.by())
+                .putValues("until", Long.toString(pause.untilWallMs()))
+                .putValues("reason", pause.reason());
     }
 
-    private void add(Kind kind, Optional<GroupKey> group, Code cause, Operation operation) {
-        if (effect.own()) {
-            (kind == Kind.MESSAGES_LOST ? LOG.atWarn() : LOG.atInfo())
+    private void add(Event.Builder event, MetadataRecord record) {
+        Optional<GroupKey> group =
+                record instanceof MetadataRecord.OfGroup ofGroup ? Optional.of(ofGroup.group()) : Optional.empty();
+        if (entry.effect.own()) {
+            (event.getKind() == EventKind.MESSAGES_LOST ? LOG.atWarn() : LOG.atInfo())
                     .addKeyValue("group", group.map(GroupKey::toString).orElse("all"))
-                    .addKeyValue("what", quoted(operation.what().replace('"', '\'')))
-                    .log("event=" + kind.name().toLowerCase(Locale.ROOT));
+                    .addKeyValue("what", quoted(event.getWhat().replace('"', '\'')))
+                    .log("event=" + event.getKind().name().toLowerCase(Locale.ROOT));
         }
-        Optional<HistoryEvent.Decided> decided = effect.own()
-                ? Optional.of(new HistoryEvent.Decided(List.of(), OptionalLong.empty()))
-                : Optional.empty();
-        history.accept(new HistoryEvent(
-                kind,
-                effect.index(),
-                ordinal++,
-                effect.term(),
-                group,
-                Roles.NONE,
-                Roles.NONE,
-                EventCause.of(cause),
-                false,
-                decided,
-                Optional.empty(),
-                replayed,
-                Optional.of(operation)));
+        entry.add(group.map(key -> entry.inGroup(event, key)).orElse(event), entry.nextOrdinal(), record);
     }
 }

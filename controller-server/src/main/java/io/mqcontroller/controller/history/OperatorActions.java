@@ -5,126 +5,137 @@ import static io.mqcontroller.shared.log.Quoted.quoted;
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.Drained;
 import io.mqcontroller.controller.api.Reply;
-import io.mqcontroller.controller.history.HistoryEvent.ConfigChange;
-import io.mqcontroller.controller.history.HistoryEvent.Kind;
-import io.mqcontroller.controller.history.HistoryEvent.Operation;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.MessageLoss;
+import io.mqcontroller.proto.controller.Event;
+import io.mqcontroller.proto.controller.EventKind;
 import io.mqcontroller.raft.core.NodeId;
-import io.mqcontroller.raft.core.RaftStatus;
+import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds the operations of operators to the history of the controller that was asked, the only one that knows the
- * client's address. Refused operations and those without effect are left out. Any thread.
+ * Makes the requests of operators in their name, and records them in the history and in the audit log. Rejected requests and those
+ * without effect are left out. An author is a client's address, which {@code USER (METHOD)} precedes after authentication. Any thread.
  */
 public final class OperatorActions {
     private static final Logger AUDIT = LoggerFactory.getLogger("audit");
-    /** Puts operations behind all records of an entry. */
-    private static final int FIRST_ORDINAL = 1_000_000;
+
+    /** Of a text in an event, which every snapshot repeats. The audit log has all of it. */
+    private static final int MAX_TEXT_LENGTH = 1_000;
 
     private final NodeId self;
-    private final Supplier<RaftStatus> status;
-    private final EventHistory history;
-    private final AtomicInteger nextOrdinal = new AtomicInteger(FIRST_ORDINAL);
+    private final ControllerService service;
 
-    /** @param status has the position in the log, by which events of several controllers are sorted */
-    public OperatorActions(NodeId self, Supplier<RaftStatus> status, EventHistory history) {
-        this.self = Objects.requireNonNull(self, "self");
-        this.status = Objects.requireNonNull(status, "status");
-        this.history = Objects.requireNonNull(history, "history");
+    public OperatorActions(NodeId self, ControllerService service) {
+        this.self = self;
+        this.service = service;
     }
 
-    /** Notes an election that an operator asked for. */
-    public CompletionStage<Reply<ControllerService.Elected>> elected(
+    public CompletionStage<Reply<ControllerService.Elected>> elect(ControllerService.ElectMaster wanted, String by) {
+        return whenElected(service.askedBy(by).electMaster(wanted), OperatorAction.ELECT, wanted.requester(), by);
+    }
+
+    public CompletionStage<Reply<ControllerService.Elected>> switchOver(
+            ControllerService.SwitchOver wanted, String by) {
+        return whenElected(
+                service.askedBy(by).switchOver(wanted), OperatorAction.SWITCHOVER, Optional.of(wanted.to()), by);
+    }
+
+    private CompletionStage<Reply<ControllerService.Elected>> whenElected(
             CompletionStage<Reply<ControllerService.Elected>> election,
-            ControllerService.ElectMaster asked,
+            OperatorAction action,
+            Optional<BrokerId> replica,
             String by) {
-        return noted(election, elected -> {
+        return whenDone(election, elected -> {
             if (elected.changed()) {
-                String whom = asked.requester().map(BrokerId::toString).orElse("the best replica");
-                tell(Optional.of(elected.view().group().key()), "elect " + whom, by);
-            }
-        });
-    }
-
-    /** Notes a switch-over. */
-    public CompletionStage<Reply<ControllerService.Elected>> switchedOver(
-            CompletionStage<Reply<ControllerService.Elected>> switchOver,
-            ControllerService.SwitchOver asked,
-            String by) {
-        return noted(switchOver, elected -> {
-            if (elected.changed()) {
-                tell(Optional.of(elected.view().group().key()), "switch over to " + asked.to(), by);
-            }
-        });
-    }
-
-    /** Notes the begin or end of a drain of replicas. */
-    public CompletionStage<Reply<Drained>> drained(
-            CompletionStage<Reply<Drained>> drain, ControllerService.Drain asked, String by) {
-        return noted(drain, done -> {
-            if (done.changed()) {
-                String whom = asked.machine().isEmpty()
-                        ? "replica " + asked.id().map(BrokerId::toString).orElse("")
-                        : "machine " + asked.machine();
-                tell(
-                        asked.machine().isEmpty() ? asked.group() : Optional.empty(),
-                        (asked.drained() ? "drain " : "undrain ") + whom,
+                asked(
+                        action,
+                        valuesOf(replica),
+                        Optional.of(elected.view().group().key()),
                         by);
             }
         });
     }
 
-    /** Notes the removal of replicas or a group. */
-    public CompletionStage<Reply<GroupKey>> cleaned(
-            CompletionStage<Reply<GroupKey>> clean, ControllerService.CleanBrokers asked, String by) {
-        return noted(clean, group -> {
-            if (!asked.dryRun()) {
-                String whom = asked.ids().isEmpty() ? "the whole group" : "replicas " + asked.ids();
-                tell(Optional.of(group), "remove " + whom, by);
-            }
-        });
+    private static Map<String, String> valuesOf(Optional<BrokerId> replica) {
+        return Map.of("replica", replica.map(BrokerId::toString).orElse(""));
     }
 
-    /** Notes a pause or a resume of automatic elections. */
-    public CompletionStage<Reply<ControllerService.Paused>> paused(
-            CompletionStage<Reply<ControllerService.Paused>> pause, ControllerService.PauseElections asked) {
-        return noted(pause, done -> {
+    /** Begins or ends a drain of replicas. */
+    public CompletionStage<Reply<Drained>> drain(ControllerService.Drain wanted, String by) {
+        return whenDone(service.askedBy(by).drain(wanted), done -> {
             if (done.changed()) {
-                tell(asked.group(), asked.durationMs() == 0 ? "resume elections" : "pause elections", asked.by());
+                boolean ofReplica = wanted.machine().isEmpty();
+                asked(
+                        wanted.drained() ? OperatorAction.DRAIN : OperatorAction.UNDRAIN,
+                        ofReplica ? valuesOf(wanted.id()) : Map.of("machine", wanted.machine()),
+                        wanted.group().filter(_ -> ofReplica),
+                        by);
             }
         });
     }
 
-    /** Notes the admission of a host. */
-    public CompletionStage<Reply<Long>> admitted(
-            CompletionStage<Reply<Long>> admission, GroupKey group, String host, String by) {
-        return noted(admission, untilWallMs -> tell(Optional.of(group), "admit host " + host, by));
+    /** Removes replicas or a group. */
+    public CompletionStage<Reply<GroupKey>> clean(ControllerService.CleanBrokers wanted, String by) {
+        return whenDone(service.askedBy(by).cleanBrokers(wanted), group -> {
+            if (!wanted.dryRun()) {
+                asked(OperatorAction.REMOVE, Map.of("replicas", listOf(wanted.ids())), Optional.of(group), by);
+            }
+        });
     }
 
-    /** Notes the dismissal of losses. */
-    public CompletionStage<Reply<List<MessageLoss>>> dismissed(
-            CompletionStage<Reply<List<MessageLoss>>> dismissal, GroupKey group, String by) {
-        return noted(
-                dismissal,
-                losses -> losses.forEach(loss ->
-                        tell(Optional.of(group), "dismiss loss " + loss.id() + " of replica " + loss.replica(), by)));
+    /** Pauses or resumes automatic elections. */
+    public CompletionStage<Reply<ControllerService.Paused>> pause(ControllerService.PauseElections wanted) {
+        return whenDone(service.askedBy(wanted.by()).pauseElections(wanted), done -> {
+            if (done.changed()) {
+                asked(
+                        wanted.durationMs() == 0 ? OperatorAction.RESUME : OperatorAction.PAUSE,
+                        Map.of(),
+                        wanted.group(),
+                        wanted.by());
+            }
+        });
+    }
+
+    public CompletionStage<Reply<Long>> admit(ControllerService.AdmitHost wanted, GroupKey group, String by) {
+        return whenDone(
+                service.admitHost(wanted),
+                _ -> asked(OperatorAction.ADMIT, Map.of("host", wanted.host()), Optional.of(group), by));
+    }
+
+    public CompletionStage<Reply<List<MessageLoss>>> dismiss(
+            ControllerService.DismissLosses wanted, GroupKey group, String by) {
+        return whenDone(
+                service.askedBy(by).dismissLosses(wanted),
+                losses -> losses.forEach(loss -> asked(
+                        OperatorAction.DISMISS,
+                        Map.of("loss", loss.id(), "replica", loss.replica().toString()),
+                        Optional.of(group),
+                        by)));
+    }
+
+    /** Notes a request that has succeeded. */
+    public void asked(OperatorAction action, Map<String, String> values, Optional<GroupKey> group, String by) {
+        Event.Builder event =
+                request(action.text(values)).putValues("action", action.name().toLowerCase(Locale.ROOT));
+        new TreeMap<>(values).forEach((name, value) -> event.putValues(name, bounded(value)));
+        add(event, group, by);
     }
 
     /** Notes a change that an agent makes. Every page goes to the audit log, and only the first also to the history. */
     public void relayed(GroupKey group, String what, boolean firstPage, String by) {
         if (firstPage) {
-            tell(Optional.of(group), what, by);
+            add(request(what), Optional.of(group), by);
         } else {
             inspected(group, what, false, by);
         }
@@ -132,54 +143,64 @@ public final class OperatorActions {
 
     /** Audits a request that changes nothing. In the history it would displace the events that it is about. */
     public void inspected(GroupKey group, String what, boolean firstPage, String by) {
-        audit(Kind.OPERATOR_ASKED, by, Optional.of(group), firstPage ? what : what + ", continued");
+        audit(EventKind.OPERATOR_ASKED, by, Optional.of(group), firstPage ? what : what + ", continued");
     }
 
-    /** Notes a procedure that an operator carries out directly on brokers. */
-    public void announced(GroupKey group, String what, String by) {
-        tell(Optional.of(group), what, by);
-    }
-
-    /** Notes an operation that concerns no group. */
-    public void asked(String what, String by) {
-        tell(Optional.empty(), what, by);
-    }
-
-    /** Notes a change of this controller's configuration. */
+    /** Notes a change of this controller's configuration. The values contain no secrets. */
     public void configChanged(String key, String before, String after, String by) {
-        add(Kind.CONFIG_CHANGED, Optional.empty(), "", by, Optional.of(new ConfigChange(key, before, after)));
+        audit(
+                EventKind.CONFIG_CHANGED,
+                clientOf(by),
+                Optional.empty(),
+                "ConfigChange[key=" + key + ", before=" + before + ", after=" + after + "]");
+        tell(
+                EventCause.OPERATOR
+                        .event(EventKind.CONFIG_CHANGED)
+                        .setKey(key)
+                        .setValueBefore(bounded(before))
+                        .setValue(bounded(after)),
+                by);
     }
 
     /** Notes the begin or end of a drain of this controller. */
     public void controllerDrained(boolean drained, String by) {
-        add(drained ? Kind.CONTROLLER_DRAINED : Kind.CONTROLLER_UNDRAINED, Optional.empty(), "", by, Optional.empty());
+        add(
+                EventCause.OPERATOR.event(drained ? EventKind.CONTROLLER_DRAINED : EventKind.CONTROLLER_UNDRAINED),
+                Optional.empty(),
+                by);
     }
 
-    private static <T> CompletionStage<Reply<T>> noted(CompletionStage<Reply<T>> stage, Consumer<T> whenDone) {
+    private static <T> CompletionStage<Reply<T>> whenDone(CompletionStage<Reply<T>> stage, Consumer<T> action) {
         return stage.thenApply(reply -> {
             if (reply instanceof Reply.Done<T> done) {
-                whenDone.accept(done.value());
+                action.accept(done.value());
             }
             return reply;
         });
     }
 
-    private void tell(Optional<GroupKey> group, String what, String by) {
-        add(Kind.OPERATOR_ASKED, group, what, by, Optional.empty());
+    private static Event.Builder request(String what) {
+        return EventCause.OPERATOR.event(EventKind.OPERATOR_ASKED).setWhat(what);
     }
 
-    private void add(Kind kind, Optional<GroupKey> group, String what, String by, Optional<ConfigChange> change) {
-        RaftStatus now = status.get();
-        String address = clientOf(by);
-        audit(kind, address, group, change.map(ConfigChange::toString).orElse(what));
-        history.add(HistoryEvent.of(
-                kind,
-                now.appliedIndex(),
-                nextOrdinal.getAndIncrement(),
-                now.term(),
-                group,
-                false,
-                new Operation(what, Optional.empty(), Optional.of(self), address, change)));
+    static String listOf(Collection<BrokerId> ids) {
+        return ids.stream().map(BrokerId::toString).collect(Collectors.joining(", "));
+    }
+
+    private void add(Event.Builder event, Optional<GroupKey> group, String by) {
+        audit(event.getKind(), clientOf(by), group, event.getWhat());
+        group.map(EventFields::nameOf).ifPresent(event::setGroup);
+        tell(event.setWhat(bounded(event.getWhat())), by);
+    }
+
+    private void tell(Event.Builder event, String by) {
+        service.tell(event.setController(self.value())
+                .setAskedBy(bounded(clientOf(by)))
+                .build());
+    }
+
+    private static String bounded(String text) {
+        return text.length() <= MAX_TEXT_LENGTH ? text : text.substring(0, MAX_TEXT_LENGTH) + "...";
     }
 
     /** Shortens Java's form of an address, {@code host/address:port}. */
@@ -187,7 +208,7 @@ public final class OperatorActions {
         return by.indexOf(' ') < 0 ? by.substring(by.lastIndexOf('/') + 1) : by;
     }
 
-    private static void audit(Kind kind, String by, Optional<GroupKey> group, String what) {
+    private static void audit(EventKind kind, String by, Optional<GroupKey> group, String what) {
         AUDIT.atInfo()
                 .addKeyValue("kind", kind)
                 .addKeyValue("by", quoted(by))

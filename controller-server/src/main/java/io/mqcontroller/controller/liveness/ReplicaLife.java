@@ -2,16 +2,21 @@ package io.mqcontroller.controller.liveness;
 
 import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.Fitness;
+import io.mqcontroller.controller.state.Observed;
 import io.mqcontroller.controller.state.Origin;
 import io.mqcontroller.controller.state.ReplicaReport;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.shared.broker.PeerProfile;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Liveness of one replica. Mutable and owned by {@link ReplicaLiveness}: a heartbeat must cost next to nothing. */
 final class ReplicaLife {
     static final long NEVER = Long.MIN_VALUE;
+
+    /** A heartbeat that was under way may arrive this long after the end of its process. */
+    static final long IN_FLIGHT_MS = 250;
 
     final ReplicaKey key;
     final List<Path> paths = new ArrayList<>(3);
@@ -72,6 +77,19 @@ final class ReplicaLife {
     /** The masterEpoch whose master its newest heartbeat reported as unreachable, or -1. */
     int unreachableEpoch = -1;
 
+    /** Whether its last connection has closed, and it has sent nothing since. */
+    boolean closed;
+
+    /** What was observed when its deadline last fired, and when that was. */
+    Observed expiredBy = Observed.NEVER_HEARD;
+
+    long expiredAtMs = NEVER;
+
+    /** What its agent or its companion has last reported about the end of its process, and when; null if nothing. */
+    Observed end;
+
+    long endAtMs = NEVER;
+
     /** The due time under which it stands in the deadline queue; never above {@link #dueMs} while it is alive. */
     long queuedDueMs = Long.MAX_VALUE;
 
@@ -92,6 +110,26 @@ final class ReplicaLife {
         return silentMs(nowMs) > timeoutMs / 2;
     }
 
+    /** A later heartbeat disproves an exit or a hang, but a broker that stops still sends some. */
+    Optional<Observed> reportedEnd() {
+        boolean holds = end != null
+                && endAtMs >= presumedMs
+                && (end == Observed.STOPPED || endAtMs + IN_FLIGHT_MS >= heardAtMs);
+        return holds ? Optional.of(end) : Optional.empty();
+    }
+
+    /** What its heartbeats and connections show of a replica that is silent. */
+    Observed silence(long nowMs) {
+        if (isRestarting()) {
+            return Observed.RESTARTED;
+        } else if (heardAtMs == NEVER || heardAtMs + timeoutMs < presumedMs) {
+            return Observed.NEVER_HEARD;
+        } else if (closed) {
+            return Observed.CONNECTIONS_CLOSED;
+        }
+        return suspectedDueMs <= nowMs ? Observed.UNREACHABLE : Observed.NO_HEARTBEAT;
+    }
+
     boolean isRestarting() {
         return restartedAtMs != NEVER;
     }
@@ -103,6 +141,7 @@ final class ReplicaLife {
         confirmOffset = -1;
         candidacy = Candidacy.UNKNOWN;
         reported = false;
+        end = null;
     }
 
     ReplicaReport report(long nowMs) {

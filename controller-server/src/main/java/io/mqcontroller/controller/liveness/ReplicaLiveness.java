@@ -7,6 +7,7 @@ import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.LivenessView;
+import io.mqcontroller.controller.state.Observed;
 import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.controller.state.ReplicaReport;
 import io.mqcontroller.raft.core.NodeId;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -255,6 +257,7 @@ public final class ReplicaLiveness {
     public void closed(NodeId node, long connection, long nowMs) {
         for (ReplicaLife life : connections.removeAll(node, connection)) {
             life.paths.removeIf(path -> path.node.equals(node) && path.connection == connection);
+            life.closed = life.paths.isEmpty();
             if (life.alive || life.isRestarting()) {
                 long connectedUntilMs = Math.max(nowMs, life.connectedUntilMs());
                 life.deadlineMs = Math.min(life.deadlineMs, connectedUntilMs + settings.get(Settings.LOSS_GRACE));
@@ -295,12 +298,63 @@ public final class ReplicaLiveness {
                 life.deadlineMs = nowMs + LOOK_AGAIN_MS;
                 deadlines.ensureQueued(life);
             } else if (life.alive || life.isRestarting()) {
+                life.expiredBy = life.silence(nowMs);
+                life.expiredAtMs = nowMs;
                 life.alive = false;
                 life.restartedAtMs = ReplicaLife.NEVER;
                 expired.add(life.key);
             }
         });
         return expired;
+    }
+
+    /**
+     * Notes what an agent or a companion reports about the end of a process. That changes no deadline. The first report of a failure
+     * counts, and only if the failure came before the replica's death: a broker that fell silent may be killed much later.
+     *
+     * @return whether this is new evidence about a replica that is already dead
+     */
+    public boolean reportEnd(ReplicaKey key, Observed end, long agoMs, long nowMs) {
+        ReplicaLife life = find(key.group(), key.id());
+        if (life == null
+                || life.reportedEnd().filter(known -> known != Observed.STOPPED).isPresent()
+                || (!life.alive && nowMs - agoMs > life.expiredAtMs + ReplicaLife.IN_FLIGHT_MS)) {
+            return false;
+        }
+        life.end = end;
+        life.endAtMs = nowMs;
+        return !life.alive;
+    }
+
+    /** What has been reported about the end of the replica's present process, whether it counts as alive or not. */
+    public Optional<Observed> reportedEnd(ReplicaKey key) {
+        ReplicaLife life = find(key.group(), key.id());
+        return life == null ? Optional.empty() : life.reportedEnd();
+    }
+
+    /** Why the replica is not alive; empty if it is. The result changes only with new evidence, not with time. */
+    public Optional<Absence> whyDown(ReplicaKey key) {
+        ReplicaLife life = find(key.group(), key.id());
+        if (life == null) {
+            return Optional.of(new Absence(Observed.NEVER_HEARD, -1));
+        } else if (life.alive) {
+            return Optional.empty();
+        } else if (life.isRestarting()) {
+            return Optional.of(new Absence(Observed.RESTARTED, -1));
+        }
+        return Optional.of(new Absence(life.reportedEnd().orElse(life.expiredBy), life.silentMs(life.expiredAtMs)));
+    }
+
+    /** The same, and also for a replica that is about to count as dead. */
+    public Optional<Absence> whySuspected(ReplicaKey key, long nowMs) {
+        ReplicaLife life = find(key.group(), key.id());
+        if (life == null || !life.alive) {
+            return whyDown(key);
+        }
+        boolean silent = !life.presumed && life.reported && (life.closed || life.isOverdue(nowMs));
+        return life.reportedEnd()
+                .or(() -> silent ? Optional.of(life.silence(nowMs)) : Optional.empty())
+                .map(cause -> new Absence(cause, life.silentMs(nowMs)));
     }
 
     /** When {@link #expire} is due next; {@code Long.MAX_VALUE} for never. */
@@ -641,6 +695,7 @@ public final class ReplicaLiveness {
     }
 
     private void travel(ReplicaLife life, NodeId node, long connection, long heardAtMs) {
+        life.closed = false;
         ReplicaLife.Path path = life.pathThrough(node);
         if (path == null) {
             life.paths.add(new ReplicaLife.Path(node, connection, heardAtMs));

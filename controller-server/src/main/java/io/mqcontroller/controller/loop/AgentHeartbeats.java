@@ -8,6 +8,7 @@ import io.mqcontroller.controller.api.LeaseAnswer;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.decide.LossAccounting;
+import io.mqcontroller.controller.history.ReplicaEvents;
 import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.HeartbeatReport;
 import io.mqcontroller.controller.liveness.HeartbeatResult;
@@ -36,6 +37,7 @@ import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Limits;
+import io.mqcontroller.controller.state.Observed;
 import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.shared.broker.PeerProfile;
@@ -70,6 +72,7 @@ final class AgentHeartbeats {
     private final Admissions admissions;
     private final RecordCorrections corrections;
     private final GroupMinimums minimums;
+    private final ReplicaEvents events;
 
     AgentHeartbeats(
             LoopClock clock,
@@ -88,6 +91,7 @@ final class AgentHeartbeats {
             Admissions admissions,
             RecordCorrections corrections,
             GroupMinimums minimums,
+            ReplicaEvents events,
             ControllerObserver observer) {
         this.clock = clock;
         this.log = log;
@@ -107,6 +111,7 @@ final class AgentHeartbeats {
         this.admissions = admissions;
         this.corrections = corrections;
         this.minimums = minimums;
+        this.events = events;
         this.observer = observer;
     }
 
@@ -211,6 +216,7 @@ final class AgentHeartbeats {
         }
         leases.onRegisteredFor(key, heartbeat.id(), heartbeat.registeredMs());
         noteMissedMaster(heartbeat, group.get());
+        noteCauses(heartbeat, group.get(), replica);
         liveness.setAgentConnection(replica, heartbeat.connection().value());
         liveness.setZone(replica, heartbeat.status().getZone());
         liveness.setProfile(replica, profileIn(heartbeat.status()));
@@ -233,6 +239,17 @@ final class AgentHeartbeats {
             liveness.missed(new ReplicaKey(group.key(), group.master().get()), clock.nowMs());
         }
         liveness.setMasterUnreachable(group, heartbeat.id(), heartbeat.masterUnreachable() && follows, clock.nowMs());
+    }
+
+    private void noteCauses(AgentHeartbeat heartbeat, BrokerGroup group, ReplicaKey replica) {
+        if (heartbeat.handOver().seeksSuccessor()
+                || heartbeat.handOver().successor().isPresent()) {
+            liveness.reportEnd(replica, Observed.STOPPED, 0, clock.nowMs());
+        }
+        String deleted = heartbeat.status().getHealth().getDropped().getUnconsumed();
+        if (!deleted.isEmpty() && group.isMaster(heartbeat.id())) {
+            events.onDeleted(group, heartbeat.id(), deleted);
+        }
     }
 
     /** An agent that has just started has not sampled its health yet. */

@@ -3,7 +3,9 @@ package io.mqcontroller.controller.loop;
 import static io.mqcontroller.shared.log.Quoted.quoted;
 
 import io.mqcontroller.controller.api.ControllerObserver;
-import io.mqcontroller.controller.history.HistoryWriter;
+import io.mqcontroller.controller.history.EventHistory;
+import io.mqcontroller.controller.history.RecordEvents;
+import io.mqcontroller.controller.history.ReplicaEvents;
 import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.liveness.ReplicaKey;
@@ -26,6 +28,8 @@ import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.Replica;
+import io.mqcontroller.proto.controller.Event;
+import io.mqcontroller.proto.controller.Observation;
 import io.mqcontroller.raft.core.Entry;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +59,8 @@ final class CommittedRecords {
     private final SlaveLags lags;
     private final RoleAnnouncer announcer;
     private final Admissions admissions;
-    private final HistoryWriter history;
+    private final EventHistory history;
+    private final ReplicaEvents replicaEvents;
     private final ControllerObserver observer;
 
     /** Whether this member has heard of a leader since it started. */
@@ -79,7 +84,8 @@ final class CommittedRecords {
             SlaveLags lags,
             RoleAnnouncer announcer,
             Admissions admissions,
-            HistoryWriter history,
+            EventHistory history,
+            ReplicaEvents replicaEvents,
             ControllerObserver observer) {
         this.clock = clock;
         this.log = log;
@@ -97,6 +103,7 @@ final class CommittedRecords {
         this.announcer = announcer;
         this.admissions = admissions;
         this.history = history;
+        this.replicaEvents = replicaEvents;
         this.observer = observer;
     }
 
@@ -120,7 +127,7 @@ final class CommittedRecords {
             recentStates.add(effect.index(), effect.after(), effect.records().size());
             // Entries before the first leader is known are this member's own log, read back after a start.
             boolean readBack = !effect.own() && !knowsLeader;
-            history.committed(effect, readBack, elections.causes(), clock.nowMs(), clock.wallMs());
+            RecordEvents.apply(history, effect, readBack ? 0 : clock.wallMs());
             if (!readBack) {
                 effect.records().forEach(CommittedRecords::report);
             }
@@ -243,6 +250,7 @@ final class CommittedRecords {
         liveness.forget(key);
         marks.forget(key);
         agents.forget(key);
+        replicaEvents.forget(key);
     }
 
     private void onMasterChanged(MetadataRecord.MasterChanged changed, DecisionLog.Effect effect) {
@@ -253,6 +261,8 @@ final class CommittedRecords {
             }
             return;
         }
+        Observation observed =
+                effect.noteOf(changed).orElse(Event.getDefaultInstance()).getObserved();
         LOG.atLevel(changed.reason().isFailure() || changed.unclean() ? Level.WARN : Level.INFO)
                 .addKeyValue("group", changed.group())
                 .addKeyValue("master", changed.master().map(Object::toString).orElse("none"))
@@ -260,6 +270,8 @@ final class CommittedRecords {
                 .addKeyValue("syncStateSet", changed.syncStateSet().describeMembers())
                 .addKeyValue("syncStateSetEpoch", changed.syncStateSet().epoch())
                 .addKeyValue("reason", changed.reason())
+                .addKeyValue("observed", observed.getCode().isEmpty() ? "none" : observed.getCode())
+                .addKeyValue("evidence", quoted(observed.getText().replace('"', '\'')))
                 .addKeyValue("unclean", changed.unclean())
                 .addKeyValue(
                         "masterAddress",
@@ -272,6 +284,7 @@ final class CommittedRecords {
         observer.onElection(changed.group(), changed.reason(), changed.master(), changed.unclean());
         log.committed().metadata().group(changed.group()).ifPresent(announcer::announce);
         switchOvers.onMasterChanged(changed);
+        elections.causes().committed(changed);
     }
 
     private static String addressOf(Optional<Replica> master) {

@@ -11,9 +11,13 @@ import io.mqcontroller.controller.api.RoleNotifier;
 import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.controller.decide.ElectionPolicy;
 import io.mqcontroller.controller.decide.Quorum;
+import io.mqcontroller.controller.history.ControllerEvents;
 import io.mqcontroller.controller.history.ElectionCauses;
-import io.mqcontroller.controller.history.HistorySink;
-import io.mqcontroller.controller.history.HistoryWriter;
+import io.mqcontroller.controller.history.EventHistory;
+import io.mqcontroller.controller.history.EventOutbox;
+import io.mqcontroller.controller.history.NoteWriter;
+import io.mqcontroller.controller.history.Observations;
+import io.mqcontroller.controller.history.ReplicaEvents;
 import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.HeartbeatReport;
 import io.mqcontroller.controller.liveness.LoopClock;
@@ -62,6 +66,8 @@ import io.mqcontroller.controller.reports.ViewRefresh;
 import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.Refusal;
+import io.mqcontroller.proto.controller.Event;
+import io.mqcontroller.proto.controller.SavedHistory;
 import io.mqcontroller.raft.core.NodeId;
 import java.io.IOException;
 import java.util.Collections;
@@ -109,7 +115,11 @@ public final class ControllerCore {
     private final RequestHandler requests;
     private final CommittedRecords committedRecords;
     private final RoleAnnouncer announcer;
-    private final HistoryWriter history;
+    private final EventHistory history;
+    private final NoteWriter notes;
+    private final EventOutbox outbox;
+    private final ReplicaEvents replicaEvents;
+    private final ControllerEvents controllerEvents;
 
     /** Tasks that only a leader has, in the order of a turn. Leases come first, because elections wait for them. */
     private final List<LeaderTask> leaderTasks;
@@ -127,7 +137,7 @@ public final class ControllerCore {
 
     /**
      * @param policy for choosing masters, until {@link ControllerEvent.PolicyChanged}
-     * @param history receives the events for operators; must return at once, and not throw
+     * @param history receives the events for operators
      * @param wallMs clock for the time of day
      */
     public ControllerCore(
@@ -136,7 +146,7 @@ public final class ControllerCore {
             ElectionPolicy policy,
             RoleNotifier notifier,
             ControllerObserver observer,
-            HistorySink history,
+            EventHistory history,
             LongSupplier wallMs) {
         this.consensus = consensus;
         this.observer = observer;
@@ -145,27 +155,24 @@ public final class ControllerCore {
         log = new DecisionLog(consensus, ControllerSettings.MAX_INFLIGHT_PROPOSALS, settings.maxBatchRecords());
         liveness = new ReplicaLiveness(consensus.self(), settings.values());
         lags = new SlaveLags(liveness, agents);
+        this.history = history;
+        notes = new NoteWriter(clock, log, history);
+        outbox = new EventOutbox(clock, consensus, log, notes);
+        controllerEvents = new ControllerEvents(clock, notes, outbox, settings.get(Settings.ELECTION_TIMEOUT));
+        Observations observations = new Observations(clock, liveness, agents);
+        replicaEvents = new ReplicaEvents(clock, log, liveness, observations, notes);
+        ElectionCauses causes = new ElectionCauses(clock, observations, notes);
         LeaseSettings lease = new LeaseSettings(settings.get(Settings.MASTER_LEASE));
         leases = new MasterLeases(lease, clock, log);
         LogMarks marks = new LogMarks(clock, log, liveness);
         Losses losses = new Losses(clock, log);
         FlappingBrake brake = new FlappingBrake(clock, settings.get(Settings.MAX_FLAPPING_BACKOFF_MS));
-        elections = new Elections(
-                settings,
-                clock,
-                log,
-                liveness,
-                leases,
-                marks,
-                losses,
-                brake,
-                new ElectionCauses(history),
-                policy,
-                observer);
+        elections =
+                new Elections(settings, clock, log, liveness, leases, marks, losses, brake, causes, policy, observer);
         ElectionPauses pauses = new ElectionPauses(clock, log, elections);
         IdentityConflicts identities = new IdentityConflicts(clock, log, liveness, leases);
         RecordCorrections corrections = new RecordCorrections(clock, log, liveness, elections, leases);
-        switchOvers = new SwitchOvers(clock, log, liveness, agents, observer);
+        switchOvers = new SwitchOvers(clock, log, liveness, agents, causes, observer);
         assessor = new GroupAssessor(clock, log, liveness, agents, elections, switchOvers);
         problems = new GroupProblemFinder(liveness, agents, assessor, identities, brake, log);
         reader = new GroupReader(
@@ -181,12 +188,24 @@ public final class ControllerCore {
                 () -> new ViewBuilder(log, liveness, lags, problems, clock.nowMs()));
         drains = new Drains(clock, log, switchOvers, assessor, observer);
         logs = new LogContradictions(log, liveness);
-        SyncStateSets syncStateSets = new SyncStateSets(clock, log, liveness, elections, logs, marks, observer);
+        SyncStateSets syncStateSets =
+                new SyncStateSets(clock, log, liveness, elections, logs, marks, observations, observer);
         admissions = new Admissions(clock, log, liveness);
         heartbeats = new HeartbeatIntake(
-                clock, log, liveness, elections, marks, losses, syncStateSets, lags, identities, admissions, observer);
+                clock,
+                log,
+                liveness,
+                elections,
+                marks,
+                losses,
+                syncStateSets,
+                lags,
+                identities,
+                admissions,
+                replicaEvents,
+                observer);
         forwarding = new HeartbeatForwarding(
-                clock, consensus, log, liveness, heartbeats, observer, ControllerSettings.RELAY_INTERVAL_MS);
+                clock, consensus, log, liveness, heartbeats, notes, observer, ControllerSettings.RELAY_INTERVAL_MS);
         LogComparisonOrders logOrders = new LogComparisonOrders(log, agents);
         GroupMinimums minimums = new GroupMinimums(clock, log, liveness, agents);
         requests = new RequestHandler(
@@ -221,8 +240,9 @@ public final class ControllerCore {
                         admissions,
                         corrections,
                         minimums,
+                        replicaEvents,
                         observer),
-                new EndedBrokers(clock, log, liveness, elections, leases, assessor, observer),
+                new EndedBrokers(clock, log, liveness, elections, leases, assessor, replicaEvents, observer),
                 new GroupDetails(
                         clock, liveness, elections, leases, agents, assessor, logs, lags, reader, statuses, view),
                 logOrders,
@@ -230,7 +250,7 @@ public final class ControllerCore {
                 admissions,
                 observer);
         announcer = new RoleAnnouncer(notifier, liveness, admissions);
-        this.history = new HistoryWriter(history::add);
+
         committedRecords = new CommittedRecords(
                 clock,
                 log,
@@ -247,7 +267,8 @@ public final class ControllerCore {
                 lags,
                 announcer,
                 admissions,
-                this.history,
+                history,
+                replicaEvents,
                 observer);
         leaderTasks = List.of(
                 leases,
@@ -263,8 +284,22 @@ public final class ControllerCore {
                 identities,
                 corrections,
                 admissions,
+                replicaEvents::clear,
+                notes::clear,
                 agents::clear,
                 lags::clear);
+    }
+
+    /** A core without a history, for the simulation. */
+    public ControllerCore(
+            ControllerSettings settings,
+            Consensus consensus,
+            ElectionPolicy policy,
+            RoleNotifier notifier,
+            ControllerObserver observer,
+            Consumer<Event> unused,
+            LongSupplier wallMs) {
+        this(settings, consensus, policy, notifier, observer, new EventHistory(0), wallMs);
     }
 
     /**
@@ -290,7 +325,9 @@ public final class ControllerCore {
             leaderTasks.forEach(task -> guarded(task.name(), task::advance));
         }
         guarded("relay", forwarding::advance);
-        log.flush();
+        guarded("events", this::observe);
+        log.flush(notes::forBatch);
+        guarded("notes", notes::advance);
         guarded("view", view::advance);
     }
 
@@ -302,7 +339,7 @@ public final class ControllerCore {
                 dueMs = Math.min(dueMs, task.dueMs());
             }
         }
-        return clock.toMonotonic(Math.min(dueMs, forwarding.dueMs()));
+        return clock.toMonotonic(Math.min(dueMs, Math.min(forwarding.dueMs(), notes.dueMs())));
     }
 
     /** Whether a proposal or a read is under way, whose end comes as an event. */
@@ -361,8 +398,9 @@ public final class ControllerCore {
             case ControllerEvent.ReadSettled settled -> log.onReadSettled(settled.read(), settled.result());
             case ControllerEvent.ConnectionClosed closed -> onConnectionClosed(closed.connection(), closed.givenUp());
             case ControllerEvent.Relayed relayed -> forwarding.take(relayed);
+            case ControllerEvent.Told told -> outbox.add(told.event());
             case ControllerEvent.Leading leading -> onLeading(leading.term());
-            case ControllerEvent.Following following -> onFollowing(following.term(), following.leader());
+            case ControllerEvent.Following following -> onFollowing(following.leader());
             case ControllerEvent.BrokersWait wait -> liveness.brokersWait(wait.now());
             case ControllerEvent.HostsResolved resolved -> admissions.onResolved(resolved.addresses());
             case ControllerEvent.PolicyChanged changed -> elections.changePolicy(changed.policy());
@@ -372,7 +410,8 @@ public final class ControllerCore {
             }
             case ControllerEvent.Capture capture -> {
                 ReplicatedState captured = log.committed();
-                capture.answer().accept(out -> SnapshotCodec.write(captured, out));
+                Optional<SavedHistory> events = history.save();
+                capture.answer().accept(out -> SnapshotCodec.write(captured, events, out));
             }
             case ControllerEvent.StateAt wanted -> wanted.answer().accept(recentStates.upTo(wanted.index()));
             case ControllerEvent.OverviewWanted wanted ->
@@ -450,7 +489,9 @@ public final class ControllerCore {
         forwarding.clear();
         log.committed().metadata().groups().forEach((key, group) -> liveness.presumeAlive(group, clock.nowMs()));
         leaderTasks.forEach(task -> task.onLeading(term));
-        history.leaderChanged(consensus.self(), term);
+        notes.clear();
+        replicaEvents.onLeading();
+        controllerEvents.onLeading(consensus.self());
         announcer.leads(consensus.self());
         announcer.repeatRecent(log.committed().metadata(), clock.nowMs());
         view.beginAnew();
@@ -460,7 +501,7 @@ public final class ControllerCore {
                 .log("event=deciding");
     }
 
-    private void onFollowing(long term, Optional<NodeId> leader) {
+    private void onFollowing(Optional<NodeId> leader) {
         boolean wasLeading = log.isLeading();
         boolean sameLeader = !wasLeading && log.leader().equals(leader);
         if (wasLeading) {
@@ -477,7 +518,7 @@ public final class ControllerCore {
             committedRecords.onLeaderKnown();
         }
         if (leader.isPresent() && !sameLeader) {
-            history.leaderChanged(leader.get(), term);
+
             announcer.leads(leader.get());
         }
         if (leader.isEmpty()) {
@@ -490,7 +531,7 @@ public final class ControllerCore {
 
     private void onRestore(ControllerEvent.Restore restore) {
         try {
-            log.restore(SnapshotCodec.read(restore.content()));
+            log.restore(SnapshotCodec.read(restore.content(), history::restore));
             recentStates.restore(log.committed());
             logs.restore(log.committed().metadata());
             view.beginAnew();
@@ -511,10 +552,22 @@ public final class ControllerCore {
                 LOG.atInfo()
                         .addKeyValue("group", key.group())
                         .addKeyValue("broker", key.id())
+                        .addKeyValue(
+                                "observed", liveness.whyDown(key).orElseThrow().cause())
                         .log("event=replica_dead");
+                replicaEvents.onDown(key);
                 elections.mayBeNeeded(key.group());
             }
         }
+    }
+
+    /** Notes the events that have no record. They travel with the decisions of this turn. */
+    private void observe() {
+        consensus.status().ifPresent(status -> controllerEvents.look(status, log.isLeading()));
+        if (log.isLeading()) {
+            replicaEvents.advance();
+        }
+        outbox.advance();
     }
 
     private void mend() {

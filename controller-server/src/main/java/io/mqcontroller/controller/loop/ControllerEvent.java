@@ -10,6 +10,7 @@ import io.mqcontroller.controller.replication.ReplicatedState;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.raft.core.Bytes;
 import io.mqcontroller.raft.core.Entry;
 import io.mqcontroller.raft.core.NodeId;
@@ -69,6 +70,9 @@ public sealed interface ControllerEvent {
 
     /** Another member relays heartbeats and closed connections of its brokers. */
     record Relayed(NodeId from, Bytes payload) implements ControllerEvent {}
+
+    /** Something has happened on this controller that belongs in the history. */
+    record Told(Event event) implements ControllerEvent {}
 
     /** Raft committed these entries. */
     record Committed(List<Entry> entries) implements ControllerEvent {

@@ -8,7 +8,6 @@ import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.api.RoleNotifier;
 import io.mqcontroller.controller.decide.ElectionPolicy;
 import io.mqcontroller.controller.history.EventHistory;
-import io.mqcontroller.controller.history.MembersWatch;
 import io.mqcontroller.controller.mastership.ControllerSettings;
 import io.mqcontroller.controller.replication.ReplicatedState;
 import io.mqcontroller.controller.replication.StateCheckpoint;
@@ -16,7 +15,6 @@ import io.mqcontroller.controller.reports.SurvivalMessages;
 import io.mqcontroller.proto.controller.QuorumSurvival;
 import io.mqcontroller.raft.core.Bytes;
 import io.mqcontroller.raft.core.NodeId;
-import io.mqcontroller.raft.core.RaftStatus;
 import io.mqcontroller.raft.node.FaultHandler;
 import io.mqcontroller.raft.node.RaftNode;
 import io.mqcontroller.raft.node.StateMachine;
@@ -26,7 +24,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
 /**
  * Runs a {@link ControllerCore} on a thread of its own, with the events from a mailbox and the time. Created and
@@ -36,7 +33,7 @@ public final class ControllerLoop implements AutoCloseable, LoopService.EventQue
     /** Longest pause between two turns, so that a stall of the process can be recognised. */
     private static final long MAX_SLEEP_MS = 100;
 
-    /** Size of the history: more than an operator reads, and less than a megabyte. */
+    /** Size of the history: more than an operator reads, and a few megabytes. */
     private static final int MAX_EVENTS = 2_000;
 
     private final ControllerObserver observer;
@@ -45,12 +42,11 @@ public final class ControllerLoop implements AutoCloseable, LoopService.EventQue
     private final Mailbox mailbox;
     private final RaftConsensus consensus;
     private final ControllerCore core;
-    private final EventHistory history = new EventHistory(MAX_EVENTS, System::currentTimeMillis);
+    private final EventHistory history = new EventHistory(MAX_EVENTS);
     private final StateMachine stateMachine;
     private final ControllerService service;
     private final Thread thread;
-    private final MembersWatch members = new MembersWatch(history::add);
-    private volatile Optional<Supplier<RaftStatus>> raft = Optional.empty();
+
     private volatile ControllerView view = ControllerView.EMPTY;
     private volatile long viewAsOfMs;
     private volatile StateCheckpoint checkpoint = StateCheckpoint.NONE;
@@ -95,11 +91,6 @@ public final class ControllerLoop implements AutoCloseable, LoopService.EventQue
         thread.start();
     }
 
-    /** Has changes of the members in {@code status} added to the history from now on. */
-    public void tellMembers(Supplier<RaftStatus> status) {
-        raft = Optional.of(status);
-    }
-
     /** Snapshot of the controller's state, about a second old; any thread. */
     public ControllerView view() {
         return view;
@@ -120,7 +111,7 @@ public final class ControllerLoop implements AutoCloseable, LoopService.EventQue
         return checkpoint;
     }
 
-    /** The events that this controller has seen. */
+    /** The events of the Raft entries that this controller has applied. */
     public EventHistory history() {
         return history;
     }
@@ -228,7 +219,6 @@ public final class ControllerLoop implements AutoCloseable, LoopService.EventQue
                 view = core.view();
                 viewAsOfMs = core.viewAsOfMs();
                 checkpoint = core.checkpoint();
-                raft.ifPresent(status -> members.look(status.get()));
             }
         } catch (RuntimeException | Error e) {
             stopping = true;

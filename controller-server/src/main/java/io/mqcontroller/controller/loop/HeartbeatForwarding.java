@@ -4,6 +4,7 @@ import static io.mqcontroller.shared.log.Quoted.quoted;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.mqcontroller.controller.api.ControllerObserver;
+import io.mqcontroller.controller.history.NoteWriter;
 import io.mqcontroller.controller.liveness.HeartbeatRelay;
 import io.mqcontroller.controller.liveness.HeartbeatReport;
 import io.mqcontroller.controller.liveness.LoopClock;
@@ -15,16 +16,18 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends a follower's heartbeats and closed connections of unmodified brokers to the leader, which takes them in here. */
+/** Sends a follower's heartbeats and closed connections of unmodified brokers to the leader, which takes them in here, and the follower's events. */
 final class HeartbeatForwarding {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerCore.class);
     private static final int MAX_RELAYED_AT_ONCE = 500;
+    private static final int MAX_EVENT_BYTES = 16 << 10;
 
     private final LoopClock clock;
     private final Consensus consensus;
     private final DecisionLog log;
     private final ReplicaLiveness liveness;
     private final HeartbeatIntake heartbeats;
+    private final NoteWriter notes;
     private final ControllerObserver observer;
     private final HeartbeatRelay relay;
     private final long intervalMs;
@@ -37,6 +40,7 @@ final class HeartbeatForwarding {
             DecisionLog log,
             ReplicaLiveness liveness,
             HeartbeatIntake heartbeats,
+            NoteWriter notes,
             ControllerObserver observer,
             long intervalMs) {
         this.clock = clock;
@@ -44,6 +48,7 @@ final class HeartbeatForwarding {
         this.log = log;
         this.liveness = liveness;
         this.heartbeats = heartbeats;
+        this.notes = notes;
         this.observer = observer;
         this.intervalMs = intervalMs;
         relay = new HeartbeatRelay(consensus.self(), liveness);
@@ -95,6 +100,9 @@ final class HeartbeatForwarding {
             for (long connection : content.closed()) {
                 liveness.closed(relayed.from(), connection, clock.nowMs());
             }
+            content.events().stream()
+                    .filter(event -> event.getSerializedSize() <= MAX_EVENT_BYTES)
+                    .forEach(notes::addSoon);
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
             LOG.atWarn()
                     .addKeyValue("from", relayed.from())

@@ -2,6 +2,7 @@ package io.mqcontroller.controller.loop;
 
 import io.mqcontroller.controller.api.ControllerObserver;
 import io.mqcontroller.controller.decide.ElectMaster;
+import io.mqcontroller.controller.history.ReplicaEvents;
 import io.mqcontroller.controller.liveness.HeartbeatReport;
 import io.mqcontroller.controller.liveness.HeartbeatResult;
 import io.mqcontroller.controller.liveness.LoopClock;
@@ -39,6 +40,7 @@ final class HeartbeatIntake {
     private final SlaveLags lags;
     private final IdentityConflicts identities;
     private final Admissions admissions;
+    private final ReplicaEvents events;
     private final ControllerObserver observer;
 
     private long epochLogDueMs = Long.MIN_VALUE;
@@ -54,6 +56,7 @@ final class HeartbeatIntake {
             SlaveLags lags,
             IdentityConflicts identities,
             Admissions admissions,
+            ReplicaEvents events,
             ControllerObserver observer) {
         this.clock = clock;
         this.log = log;
@@ -65,6 +68,7 @@ final class HeartbeatIntake {
         this.lags = lags;
         this.identities = identities;
         this.admissions = admissions;
+        this.events = events;
         this.observer = observer;
     }
 
@@ -158,6 +162,7 @@ final class HeartbeatIntake {
                     elections.mayBeNeeded(group.key());
                 }
                 admissions.heard(group, report);
+                events.heard(new ReplicaKey(group.key(), report.id()), report.fitness());
             });
         }
     }

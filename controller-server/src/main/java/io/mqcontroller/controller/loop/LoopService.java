@@ -1,6 +1,7 @@
 package io.mqcontroller.controller.loop;
 
 import io.mqcontroller.controller.api.AssessedView;
+import io.mqcontroller.controller.api.AuthoredAnswer;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.Drained;
@@ -9,14 +10,20 @@ import io.mqcontroller.controller.api.LeaseAnswer;
 import io.mqcontroller.controller.api.LogOrder;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.api.RoleView;
+import io.mqcontroller.controller.decide.AlterSyncStateSet;
+import io.mqcontroller.controller.decide.ApplyBrokerId;
+import io.mqcontroller.controller.decide.CleanBrokers;
+import io.mqcontroller.controller.decide.ElectMaster;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.Refusal;
+import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.GroupsReply;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
 /**
  * Turns requests into events for a {@link ControllerCore}. The stages complete in the turn of the core that answers, on
@@ -24,9 +31,15 @@ import java.util.concurrent.CompletionStage;
  */
 public final class LoopService implements ControllerService {
     private final EventQueue queue;
+    private final String author;
 
     public LoopService(EventQueue queue) {
+        this(queue, "");
+    }
+
+    private LoopService(EventQueue queue, String author) {
         this.queue = Objects.requireNonNull(queue, "queue");
+        this.author = author;
     }
 
     /** Queue of events for the core's next turn. */
@@ -36,6 +49,16 @@ public final class LoopService implements ControllerService {
 
         /** Adds an event that must not be lost, even to a full queue. */
         void put(ControllerEvent event);
+    }
+
+    @Override
+    public ControllerService askedBy(String by) {
+        return new LoopService(queue, by);
+    }
+
+    @Override
+    public void tell(Event event) {
+        queue.offer(new ControllerEvent.Told(event), "request");
     }
 
     @Override
@@ -165,7 +188,9 @@ public final class LoopService implements ControllerService {
 
     private <Q, T> CompletionStage<Reply<T>> ask(ControllerEvent.UseCase<Q, T> useCase, Q request) {
         CompletableFuture<Reply<T>> answer = new CompletableFuture<>();
-        if (!queue.offer(new ControllerEvent.Ask<>(useCase, request, answer::complete), "request")) {
+        Consumer<Reply<T>> receiver =
+                author.isEmpty() ? answer::complete : new AuthoredAnswer<>(author, answer::complete);
+        if (!queue.offer(new ControllerEvent.Ask<>(useCase, request, receiver), "request")) {
             answer.complete(new Reply.Refused<>(
                     Refusal.OVERLOADED,
                     "too many requests are waiting for the controller; nothing was changed; try again"));

@@ -4,8 +4,10 @@ import io.mqcontroller.controller.decide.Quorum;
 import io.mqcontroller.controller.replication.Consensus;
 import io.mqcontroller.raft.core.Bytes;
 import io.mqcontroller.raft.core.NodeId;
+import io.mqcontroller.raft.core.RaftStatus;
 import io.mqcontroller.raft.node.RaftNode;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Connects the controller loop to its {@link RaftNode}, which is created after the loop because it needs the loop's
@@ -47,6 +49,11 @@ final class RaftConsensus implements Consensus {
         return available.isEmpty()
                 ? List.of()
                 : Consensus.votersOf(node.status().configuration(), available, node::hostsOf);
+    }
+
+    @Override
+    public Optional<RaftStatus> status() {
+        return node != null && node.isStarted() ? Optional.of(node.status()) : Optional.empty();
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Origin;
+import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.liveness.LivenessRelay;
 import io.mqcontroller.proto.liveness.RelayedHeartbeat;
 import io.mqcontroller.raft.core.Bytes;
@@ -18,10 +19,16 @@ final class RelayCodec {
     private RelayCodec() {}
 
     /** @param closed connections of the sender that closed after these heartbeats */
-    record Relay(List<HeartbeatReport> heartbeats, List<Long> closed) {}
+    record Relay(List<HeartbeatReport> heartbeats, List<Long> closed, List<Event> events) {
+        Relay(List<HeartbeatReport> heartbeats, List<Long> closed) {
+            this(heartbeats, closed, List.of());
+        }
+    }
 
     static Bytes encode(Relay relay, long nowMs) {
-        LivenessRelay.Builder builder = LivenessRelay.newBuilder().addAllClosedConnections(relay.closed());
+        LivenessRelay.Builder builder = LivenessRelay.newBuilder()
+                .addAllClosedConnections(relay.closed())
+                .addAllEvents(relay.events());
         for (HeartbeatReport report : relay.heartbeats()) {
             builder.addHeartbeats(RelayedHeartbeat.newBuilder()
                     .setCluster(report.group().cluster())
@@ -70,7 +77,7 @@ final class RelayCodec {
                             h.getRestricted() ? Origin.Trust.RESTRICTED_ONCE_BEGUN : Origin.Trust.UNCHECKED,
                             "")));
         }
-        return new Relay(heartbeats, relay.getClosedConnectionsList());
+        return new Relay(heartbeats, relay.getClosedConnectionsList(), relay.getEventsList());
     }
 
     /** An unknown value comes from a newer version, and counts as unfit. */

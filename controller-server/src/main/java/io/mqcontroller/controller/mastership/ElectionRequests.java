@@ -159,7 +159,8 @@ public final class ElectionRequests {
             keep(group, request);
         } else {
             elections.noteResult(accepted.result().group());
-            log.append(elections.recordsOf(group, accepted), request.answer, replyTo(group, accepted.result()));
+            elections.record(
+                    group, accepted, records -> log.append(records, request.answer, replyTo(group, accepted.result())));
         }
     }
 

@@ -24,6 +24,7 @@ import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.Refusal;
+import io.mqcontroller.proto.controller.Event;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -369,7 +371,7 @@ public final class Elections implements LeaderTask {
         if (softState(group.key()).writableAtMs >= heardAtMs) {
             onWritesEnded(group, atMs);
         }
-        causes.masterFailed(group, live, atMs, clock.nowMs());
+        causes.masterFailed(group, atMs, clock.nowMs());
     }
 
     /** Why {@link #decide} has returned nothing, in words for an operator. */
@@ -408,7 +410,7 @@ public final class Elections implements LeaderTask {
         if (decision instanceof Decision.Accepted<Election> accepted) {
             noteCause(group, accepted);
             if (!accepted.records().isEmpty() && !waitsForLease(group, accepted)) {
-                log.append(recordsOf(group, accepted));
+                record(group, accepted, log::append);
                 noteResult(accepted.result().group());
             }
         } else {
@@ -416,11 +418,24 @@ public final class Elections implements LeaderTask {
         }
     }
 
-    /** All that must be recorded with this election. */
-    List<MetadataRecord> recordsOf(BrokerGroup group, Decision.Accepted<Election> election) {
+    /** Has the records of this election appended to the log, and notes what led to it. */
+    void record(BrokerGroup group, Decision.Accepted<Election> election, Consumer<List<MetadataRecord>> append) {
+        GroupSoftState state = softState(group.key());
+        Event note = causes.decided(
+                group,
+                viewOf(group),
+                (MetadataRecord.MasterChanged) election.records().getFirst(),
+                state.heirOf(group).or(() -> state.successorOf(group)));
+        List<MetadataRecord> records = recordsOf(group, election);
+        append.accept(records);
+        log.explain(records, note);
+    }
+
+    /** All that must be recorded with this election, which comes first. */
+    private List<MetadataRecord> recordsOf(BrokerGroup group, Decision.Accepted<Election> election) {
         MetadataRecord.MasterChanged change =
                 (MetadataRecord.MasterChanged) election.records().get(0);
-        causes.decided(change);
+
         List<MetadataRecord> records = new ArrayList<>(marks.withElection(group, election.records()));
         // A master that asks for an election is ranked like a restarted one, but only a new process registers.
         if (change.reason() == ElectionReason.MASTER_RESTARTED

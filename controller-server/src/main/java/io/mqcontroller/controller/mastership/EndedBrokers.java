@@ -4,6 +4,7 @@ import io.mqcontroller.controller.api.AssessedView;
 import io.mqcontroller.controller.api.ControllerObserver;
 import io.mqcontroller.controller.api.ControllerService.BrokerEnded;
 import io.mqcontroller.controller.api.Reply;
+import io.mqcontroller.controller.history.ReplicaEvents;
 import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
@@ -28,6 +29,7 @@ public final class EndedBrokers {
     private final Elections elections;
     private final MasterLeases leases;
     private final GroupAssessor assessor;
+    private final ReplicaEvents events;
     private final ControllerObserver observer;
 
     public EndedBrokers(
@@ -37,6 +39,7 @@ public final class EndedBrokers {
             Elections elections,
             MasterLeases leases,
             GroupAssessor assessor,
+            ReplicaEvents events,
             ControllerObserver observer) {
         this.clock = clock;
         this.log = log;
@@ -44,6 +47,7 @@ public final class EndedBrokers {
         this.elections = elections;
         this.leases = leases;
         this.assessor = assessor;
+        this.events = events;
         this.observer = observer;
     }
 
@@ -60,11 +64,16 @@ public final class EndedBrokers {
     }
 
     private void note(BrokerEnded ended, BrokerGroup group) {
+        ReplicaKey key = new ReplicaKey(group.key(), ended.id());
+        // Of any other replica than the master, the report only explains why it is down.
+        if (liveness.reportEnd(key, ended.observed(), ended.downMs().orElse(0), clock.nowMs())) {
+            events.onDown(key);
+        }
         if (!group.isMaster(ended.id()) || group.masterEpoch() != ended.masterEpoch()) {
             return;
         }
         // At each time anew: a heartbeat that was on its way may have been heard since.
-        liveness.ended(new ReplicaKey(group.key(), ended.id()), clock.nowMs());
+        liveness.ended(key, clock.nowMs());
         elections.mayBeNeeded(group.key());
         if (!leases.table().isGivenBack(group)) {
             leases.table().giveBack(group);

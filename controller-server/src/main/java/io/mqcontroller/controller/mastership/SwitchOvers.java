@@ -3,6 +3,7 @@ package io.mqcontroller.controller.mastership;
 import static io.mqcontroller.shared.log.Quoted.quoted;
 
 import io.mqcontroller.controller.api.AgentRole;
+import io.mqcontroller.controller.api.AuthoredAnswer;
 import io.mqcontroller.controller.api.ControllerObserver;
 import io.mqcontroller.controller.api.ControllerService.AgentHeartbeat;
 import io.mqcontroller.controller.api.ControllerService.Elected;
@@ -10,6 +11,7 @@ import io.mqcontroller.controller.api.ControllerService.SwitchOver;
 import io.mqcontroller.controller.api.HandOverOrder;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.decide.GroupAssessment;
+import io.mqcontroller.controller.history.ElectionCauses;
 import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.liveness.ReplicaKey;
@@ -51,6 +53,7 @@ public final class SwitchOvers implements LeaderTask {
     private final DecisionLog log;
     private final ReplicaLiveness liveness;
     private final AgentStatuses agents;
+    private final ElectionCauses causes;
     private final ControllerObserver observer;
     private final Map<GroupKey, UnderWay> underWay = new HashMap<>();
     private final Map<GroupKey, Promoting> promoting = new HashMap<>();
@@ -90,11 +93,13 @@ public final class SwitchOvers implements LeaderTask {
             DecisionLog log,
             ReplicaLiveness liveness,
             AgentStatuses agents,
+            ElectionCauses causes,
             ControllerObserver observer) {
         this.clock = clock;
         this.log = log;
         this.liveness = liveness;
         this.agents = agents;
+        this.causes = causes;
         this.observer = observer;
     }
 
@@ -187,6 +192,7 @@ public final class SwitchOvers implements LeaderTask {
     public void order(BrokerGroup group, SwitchOver request, Consumer<Reply<Elected>> answer) {
         HandOverOrder order = new HandOverOrder(++lastOrder, request.to(), request.limitMs(), request.maxLagBytes());
         long untilMs = clock.nowMs() + HandOverOrder.PREPARE_MS + request.limitMs() + UNTIL_UNKNOWN_MS;
+        causes.switchoverOrdered(group.key(), AuthoredAnswer.authorOf(answer));
         underWay.put(
                 group.key(),
                 new UnderWay(order, group.master().orElseThrow(), group.masterEpoch(), untilMs, clock.nowMs(), answer));
@@ -285,7 +291,7 @@ public final class SwitchOvers implements LeaderTask {
     /** Wraps the answer to an election, so that success is reported once the winner accepts writes. */
     public Consumer<Reply<Elected>> afterPromotion(Consumer<Reply<Elected>> answer) {
         long askedMs = clock.nowMs();
-        return reply -> {
+        return new AuthoredAnswer<>(AuthoredAnswer.authorOf(answer), reply -> {
             if (reply instanceof Reply.Done<Elected> done) {
                 awaitPromotion(
                         done.value().view().group(),
@@ -296,7 +302,7 @@ public final class SwitchOvers implements LeaderTask {
             } else {
                 answer.accept(reply);
             }
-        };
+        });
     }
 
     private void awaitPromotion(

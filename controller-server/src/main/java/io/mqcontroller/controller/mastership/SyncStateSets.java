@@ -7,6 +7,7 @@ import io.mqcontroller.controller.api.RoleView;
 import io.mqcontroller.controller.decide.AlterSyncStateSet;
 import io.mqcontroller.controller.decide.Decision;
 import io.mqcontroller.controller.decide.OpenPromotion;
+import io.mqcontroller.controller.history.Observations;
 import io.mqcontroller.controller.liveness.HeartbeatReport;
 import io.mqcontroller.controller.liveness.HeartbeatResult;
 import io.mqcontroller.controller.liveness.LoopClock;
@@ -46,6 +47,7 @@ public final class SyncStateSets implements LeaderTask {
     private final Elections elections;
     private final LogContradictions logs;
     private final LogMarks marks;
+    private final Observations observations;
     private final ControllerObserver observer;
     private final Map<GroupKey, List<Waiting>> waiting = new HashMap<>();
 
@@ -62,6 +64,7 @@ public final class SyncStateSets implements LeaderTask {
             Elections elections,
             LogContradictions logs,
             LogMarks marks,
+            Observations observations,
             ControllerObserver observer) {
         this.clock = clock;
         this.log = log;
@@ -69,6 +72,7 @@ public final class SyncStateSets implements LeaderTask {
         this.elections = elections;
         this.logs = logs;
         this.marks = marks;
+        this.observations = observations;
         this.observer = observer;
     }
 
@@ -171,6 +175,9 @@ public final class SyncStateSets implements LeaderTask {
                     .ifPresent(open -> records.add(new MetadataRecord.PromotionChanged(key, Optional.of(open))));
         }
         log.append(records, answer, reply);
+        observations
+                .ofShrink(before, accepted.result().group().syncStateSet())
+                .ifPresent(note -> log.explain(records, note));
     }
 
     private boolean dropsDeadSlave(BrokerGroup before, SyncStateSet next) {

@@ -5,7 +5,9 @@ import io.mqcontroller.controller.decide.Quorum;
 import io.mqcontroller.raft.core.Bytes;
 import io.mqcontroller.raft.core.Configuration;
 import io.mqcontroller.raft.core.NodeId;
+import io.mqcontroller.raft.core.RaftStatus;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -21,7 +23,7 @@ public interface Consensus {
     /**
      * Describes the voters of a configuration.
      *
-     * @param available see {@link io.mqcontroller.raft.core.RaftStatus#available}
+     * @param available see {@link RaftStatus#available}
      */
     static List<Quorum.Voter> votersOf(
             Configuration members, List<NodeId> available, Function<NodeId, List<String>> hosts) {
@@ -47,6 +49,11 @@ public interface Consensus {
 
     /** The newest storage format that all members are known to read. A member stops at a record of a newer one. */
     int commonFormat();
+
+    /** Raft's status after its last turn; empty before it has started. */
+    default Optional<RaftStatus> status() {
+        return Optional.empty();
+    }
 
     /** Sends a message to another member; it may be lost. */
     void sendApplication(NodeId to, Bytes payload);

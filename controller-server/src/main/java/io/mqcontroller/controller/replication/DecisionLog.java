@@ -1,10 +1,14 @@
 package io.mqcontroller.controller.replication;
 
+import io.mqcontroller.controller.api.AuthoredAnswer;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.MetadataRecord;
+import io.mqcontroller.proto.controller.Event;
+import io.mqcontroller.proto.controller.Notes;
+import io.mqcontroller.proto.controller.RecordNote;
 import io.mqcontroller.proto.release.Release;
 import io.mqcontroller.raft.core.Entry;
 import io.mqcontroller.raft.core.NodeId;
@@ -19,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Replicates decisions, and holds replies back until their records are committed. A leader decides on {@link
@@ -80,6 +85,7 @@ public final class DecisionLog {
     private static final class Batch {
         final List<MetadataRecord> records = new ArrayList<>();
         final List<PendingReply<?>> replies = new ArrayList<>();
+        final List<RecordNote> notes = new ArrayList<>(0);
         long number;
         long sequence;
         boolean tookEffect;
@@ -94,7 +100,7 @@ public final class DecisionLog {
     private record Confirmation(PendingReply<?> reply, Optional<Batch> restsOn) {}
 
     /**
-     * The change of the state by a batch that took effect.
+     * The change of the state by a batch that took effect, or a batch that has only notes.
      *
      * @param own whether this leadership decided it
      * @param before the state before it
@@ -106,7 +112,14 @@ public final class DecisionLog {
             long index,
             long term,
             ClusterMetadata before,
-            ReplicatedState after) {}
+            ReplicatedState after,
+            Notes notes,
+            Map<MetadataRecord, Event> notesByRecord) {
+        /** What the leader has noted for the events of one of the records. */
+        public Optional<Event> noteOf(MetadataRecord record) {
+            return notesByRecord.isEmpty() ? Optional.empty() : Optional.ofNullable(notesByRecord.get(record));
+        }
+    }
 
     /** The committed state. */
     public ReplicatedState committed() {
@@ -208,8 +221,34 @@ public final class DecisionLog {
     /** Adds decided records, and replies when they are committed. */
     public <T> void append(List<MetadataRecord> records, Consumer<Reply<T>> answer, Reply<T> reply) {
         append(records);
+        String by = AuthoredAnswer.authorOf(answer);
+        if (!by.isEmpty()) {
+            note(
+                    records.size(),
+                    records.size(),
+                    Event.newBuilder().setAskedBy(by).build());
+        }
         waiting.getLast().replies.add(new PendingReply<>(answer, reply, true));
         pendingReplies++;
+    }
+
+    /** Adds fields to the event of the first of these records, which were appended last. */
+    public void explain(List<MetadataRecord> records, Event fields) {
+        note(records.size(), 1, fields);
+    }
+
+    private void note(int fromEnd, int count, Event fields) {
+        Batch open = waiting.getLast();
+        open.notes.add(RecordNote.newBuilder()
+                .setFirst(open.records.size() - fromEnd)
+                .setCount(count)
+                .setFields(fields)
+                .build());
+    }
+
+    /** Proposes a batch that has only notes. It has no sequence number, so that nothing waits for it or fails with it. */
+    public void proposeNotes(Notes notes) {
+        consensus.propose(nextNumber++, RecordCodec.encode(new DecidedBatch(term, 0, List.of(), notes)));
     }
 
     /**
@@ -226,14 +265,20 @@ public final class DecisionLog {
         }
     }
 
-    /** Sends the waiting records and reads, as far as the limits allow. Called at the end of each turn. */
-    public void flush() {
+    /**
+     * Sends the waiting records and reads, as far as the limits allow. Called at the end of each turn.
+     *
+     * @param otherNotes gives each batch the notes that belong to none of its records
+     */
+    public void flush(Supplier<Notes.Builder> otherNotes) {
         while (!broken && isProposalDue()) {
             Batch batch = waiting.poll();
             batch.number = nextNumber++;
             batch.sequence = nextSequence++;
             inflight.add(batch);
-            consensus.propose(batch.number, RecordCodec.encode(new DecidedBatch(term, batch.sequence, batch.records)));
+            Notes notes = otherNotes.get().addAllOfRecords(batch.notes).build();
+            consensus.propose(
+                    batch.number, RecordCodec.encode(new DecidedBatch(term, batch.sequence, batch.records, notes)));
         }
         if (!waitingReads.isEmpty() && reads.isEmpty()) {
             long number = nextNumber++;
@@ -257,18 +302,27 @@ public final class DecisionLog {
         List<Effect> effects = new ArrayList<>(entries.size());
         for (Entry entry : entries) {
             DecidedBatch batch = RecordCodec.decode(entry.command());
-            if (!committed.accepts(entry.term(), batch)) {
+            ClusterMetadata before = committed.metadata();
+            boolean own = leading && batch.decidedTerm() == term;
+            if (committed.accepts(entry.term(), batch)) {
+                committed = committed.replay(batch);
+                noteFormats(batch.records());
+                index.changed(batch.records());
+                if (own) {
+                    markEffective(batch.sequence());
+                }
+            } else if (batch.sequence() != 0 || !batch.records().isEmpty()) {
                 continue;
             }
-            ClusterMetadata before = committed.metadata();
-            committed = committed.replay(batch);
-            noteFormats(batch.records());
-            index.changed(batch.records());
-            boolean own = leading && batch.decidedTerm() == term;
-            if (own) {
-                markEffective(batch.sequence());
-            }
-            effects.add(new Effect(batch.records(), own, entry.index(), batch.decidedTerm(), before, committed));
+            effects.add(new Effect(
+                    batch.records(),
+                    own,
+                    entry.index(),
+                    batch.decidedTerm(),
+                    before,
+                    committed,
+                    batch.notes(),
+                    batch.notesByRecord()));
         }
         return effects;
     }
@@ -286,7 +340,7 @@ public final class DecisionLog {
     public void onSettled(long number, ProposalResult result) {
         Batch batch = takeInflight(number);
         if (batch == null) {
-            return; // of a leadership that is over: answered when it ended
+            return; // only notes, or of a leadership that is over: answered when it ended
         }
         batch.settled = true;
         pendingReplies -= batch.replies.size();

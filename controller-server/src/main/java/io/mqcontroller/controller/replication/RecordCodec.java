@@ -39,6 +39,9 @@ public final class RecordCodec {
         for (MetadataRecord record : batch.records()) {
             builder.addRecords(encode(record));
         }
+        if (batch.notes().getSerializedSize() > 0) {
+            builder.setNotes(batch.notes());
+        }
         return Bytes.wrap(builder.build().toByteArray());
     }
 
@@ -50,7 +53,7 @@ public final class RecordCodec {
             for (Record record : batch.getRecordsList()) {
                 records.add(decode(record));
             }
-            return new DecidedBatch(batch.getDecidedTerm(), batch.getSequence(), records);
+            return new DecidedBatch(batch.getDecidedTerm(), batch.getSequence(), records, batch.getNotes());
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
             throw new UnreadableRecordException("unreadable batch of records (" + command + "): " + e.getMessage(), e);
         }

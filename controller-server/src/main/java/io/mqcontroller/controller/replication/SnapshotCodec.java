@@ -12,6 +12,7 @@ import io.mqcontroller.controller.state.Lifecycle;
 import io.mqcontroller.controller.state.LogMark;
 import io.mqcontroller.controller.state.SyncStateSet;
 import io.mqcontroller.controller.state.Tombstone;
+import io.mqcontroller.proto.controller.SavedHistory;
 import io.mqcontroller.proto.metadata.Group;
 import io.mqcontroller.proto.metadata.Replica;
 import io.mqcontroller.proto.metadata.SnapshotHeader;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
@@ -34,15 +36,26 @@ public final class SnapshotCodec {
 
     /** Writes a newer format than the oldest peer's only if the state needs it. Every member has then read a record of that format. */
     public static void write(ReplicatedState state, OutputStream out) throws IOException {
-        write(state, StorageFormat.of(state.metadata()), out);
+        write(state, Optional.empty(), out);
+    }
+
+    /** The same with the event history, for a member that catches up or restarts. */
+    public static void write(ReplicatedState state, Optional<SavedHistory> history, OutputStream out)
+            throws IOException {
+        SnapshotHeader.Builder header = SnapshotHeader.newBuilder().setFormat(StorageFormat.of(state.metadata()));
+        history.ifPresent(header::setHistory);
+        write(state, header, out);
     }
 
     static void write(ReplicatedState state, int format, OutputStream out) throws IOException {
+        write(state, SnapshotHeader.newBuilder().setFormat(format), out);
+    }
+
+    private static void write(ReplicatedState state, SnapshotHeader.Builder header, OutputStream out)
+            throws IOException {
         BufferedOutputStream buffered = new BufferedOutputStream(out, 64 << 10);
-        SnapshotHeader.Builder header = SnapshotHeader.newBuilder();
         state.metadata().pause().map(RecordCodec::encode).ifPresent(header::setPause);
-        header.setFormat(format)
-                .setDecidedTerm(state.decidedTerm())
+        header.setDecidedTerm(state.decidedTerm())
                 .setSequence(state.sequence())
                 .setGroups(state.metadata().groups().size())
                 .setTombstones(state.metadata().tombstones().size())
@@ -75,6 +88,11 @@ public final class SnapshotCodec {
 
     /** @throws IOException if the content is cut short, or of a format that this version does not know */
     public static ReplicatedState read(InputStream in) throws IOException {
+        return read(in, _ -> {});
+    }
+
+    /** The same; {@code history} gets the event history, if the snapshot is intact and has one. */
+    public static ReplicatedState read(InputStream in, Consumer<SavedHistory> history) throws IOException {
         SnapshotHeader header = present(SnapshotHeader.parseDelimitedFrom(in));
         if (header.getFormat() < 1 || header.getFormat() > Release.NEWEST_FORMAT) {
             throw new IOException("snapshot format " + header.getFormat() + ", but this version knows formats up to "
@@ -97,7 +115,7 @@ public final class SnapshotCodec {
             var entry = RecordCodec.decode(present(io.mqcontroller.proto.metadata.Lifecycle.parseDelimitedFrom(in)));
             lifecycles = lifecycles.plus(entry.group(), entry.lifecycle());
         }
-        return new ReplicatedState(
+        ReplicatedState state = new ReplicatedState(
                 new ClusterMetadata(
                         groups,
                         tombstones,
@@ -107,6 +125,10 @@ public final class SnapshotCodec {
                         header.getAdmissionsSinceWallMs()),
                 header.getDecidedTerm(),
                 header.getSequence());
+        if (header.hasHistory()) {
+            history.accept(header.getHistory());
+        }
+        return state;
     }
 
     private static long leaseOf(SnapshotHeader header) throws IOException {

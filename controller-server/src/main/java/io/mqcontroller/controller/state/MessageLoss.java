@@ -87,11 +87,11 @@ public record MessageLoss(
     }
 
     /** For instance {@code 364 messages (5.6 MiB)}. */
-    private static String amount(long messages, long bytes) {
+    public static String amount(long messages, long bytes) {
         return messages + (messages == 1 ? " message (" : " messages (") + size(bytes) + ")";
     }
 
-    private static String size(long bytes) {
+    public static String size(long bytes) {
         if (bytes < 1024) {
             return bytes + " B";
         }

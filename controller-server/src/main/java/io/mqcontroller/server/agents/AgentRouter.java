@@ -277,17 +277,11 @@ final class AgentRouter {
                 answer(answer, elect(requests.electMaster(frame.getElectMaster()), requests), AgentAnswers::elected);
             case SWITCH_OVER -> {
                 SwitchOver wanted = requests.switchOver(frame.getSwitchOver());
-                answer(
-                        answer,
-                        actions.switchedOver(service.switchOver(wanted), wanted, requests.remote()),
-                        AgentAnswers::switchedOver);
+                answer(answer, actions.switchOver(wanted, requests.remote()), AgentAnswers::switchedOver);
             }
             case DRAIN -> {
                 Drain wanted = requests.drain(frame.getDrain());
-                answer(
-                        answer,
-                        actions.drained(service.drain(wanted), wanted, requests.remote()),
-                        AgentAnswers::drained);
+                answer(answer, actions.drain(wanted, requests.remote()), AgentAnswers::drained);
             }
             case GROUP ->
                 answer(
@@ -316,10 +310,10 @@ final class AgentRouter {
 
     /** Starts an election. Agents ask for one too; those in which somebody names the master are an operator's. */
     private CompletionStage<Reply<Elected>> elect(ElectMaster wanted, AgentRequests requests) {
-        CompletionStage<Reply<Elected>> election = service.electMaster(wanted);
+
         return requests.isTool() || wanted.designate()
-                ? actions.elected(election, wanted, requests.remote())
-                : election;
+                ? actions.elect(wanted, requests.remote())
+                : service.electMaster(wanted);
     }
 
     private static <T> void answer(

@@ -58,7 +58,7 @@ final class ActionCalls {
                     SwitchOver.DEFAULT_MAX_LAG_BYTES,
                     false);
             return answerTo(
-                    actions.switchedOver(service.switchOver(wanted), wanted, signIn.actor(request)),
+                    actions.switchOver(wanted, signIn.actor(request)),
                     elected ->
                             elected.changed() ? "the replica is now the master" : "the replica was already the master");
         });
@@ -82,9 +82,7 @@ final class ActionCalls {
                 "cluster, name and broker, or machine are required",
                 target -> {
                     Drain wanted = new Drain(target.group(), target.broker(), target.machine(), drained);
-                    return answerTo(
-                            actions.drained(service.drain(wanted), wanted, signIn.actor(request)),
-                            done -> describe(done, drained));
+                    return answerTo(actions.drain(wanted, signIn.actor(request)), done -> describe(done, drained));
                 });
     }
 
@@ -126,9 +124,7 @@ final class ActionCalls {
                 }
                 ElectMaster wanted = new ElectMaster(
                         target.ref(), target.broker(), target.broker().isPresent());
-                return answerTo(
-                        actions.elected(service.electMaster(wanted), wanted, signIn.actor(request)),
-                        ActionCalls::describe);
+                return answerTo(actions.elect(wanted, signIn.actor(request)), ActionCalls::describe);
             });
         });
     }

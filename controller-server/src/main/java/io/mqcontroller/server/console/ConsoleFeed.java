@@ -2,19 +2,18 @@ package io.mqcontroller.server.console;
 
 import io.mqcontroller.controller.api.GroupsOverview;
 import io.mqcontroller.controller.history.EventHistory;
-import io.mqcontroller.controller.history.HistoryEvent;
 import io.mqcontroller.controller.reports.BrokersReport;
 import io.mqcontroller.controller.reports.ProblemReport;
+import io.mqcontroller.controller.reports.StateMessages;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.server.http.HttpStream.Outlet;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -62,7 +61,7 @@ final class ConsoleFeed {
     private final NodesWatch nodes;
     private final List<Outlet> watchers = new ArrayList<>();
     private final Deque<Sample> samples = new ArrayDeque<>();
-    private final List<EventHistory.Seen> events = new ArrayList<>();
+    private final List<Event> events = new ArrayList<>();
     private final LagHistory lags = new LagHistory();
     private final SendHistory sends = new SendHistory(MAX_SAMPLES);
     private final AtomicInteger waitingForState = new AtomicInteger();
@@ -70,8 +69,7 @@ final class ConsoleFeed {
     private SortedMap<GroupKey, GroupRow> rows = new TreeMap<>();
     private String nodesText = "";
     private String problemsText = "{}";
-    private long eventsSeen;
-    private long amendmentsSeen;
+    private long eventsSeen = -1;
     private volatile int watcherCount;
     private boolean looking;
     private long lookedNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(LONGEST_PAUSE_MS);
@@ -91,7 +89,7 @@ final class ConsoleFeed {
 
     /** Starts the feed. Any thread, once. */
     void start() {
-        sources.history().whenAdded(this::lookSoon);
+
         thread.scheduleAtFixedRate(this::tick, 0, TICK_MS, TimeUnit.MILLISECONDS);
     }
 
@@ -160,9 +158,8 @@ final class ConsoleFeed {
     CompletionStage<byte[]> history(GroupKey key) {
         return CompletableFuture.supplyAsync(
                 () -> {
-                    List<EventHistory.Seen> all = sources.history().all().stream()
-                            .filter(seen ->
-                                    seen.event().group().filter(key::equals).isPresent())
+                    List<Event> all = sources.history().all().stream()
+                            .filter(seen -> seen.getGroup().equals(StateMessages.of(key)))
                             .toList();
                     GroupRow row = rows.get(key);
                     return GroupHistoryJson.of(
@@ -298,7 +295,7 @@ final class ConsoleFeed {
             send("problems", problemsText);
         }
         takeInEvents();
-        takeInAmendments();
+
         String nodesNow = nodes.text(System.nanoTime(), looked.knowsBrokers());
         if (!nodesNow.equals(nodesText)) {
             nodesText = nodesNow;
@@ -312,40 +309,18 @@ final class ConsoleFeed {
     }
 
     private void takeInEvents() {
-        EventHistory.Newest newest = sources.history().after(eventsSeen, MAX_EVENTS);
-        eventsSeen = newest.count();
-        for (EventHistory.Seen seen : newest.events()) {
-            events.add(seen);
-            if (events.size() > MAX_EVENTS) {
+        EventHistory.Changes changes = sources.history().changedAfter(eventsSeen);
+        for (Event event : changes.events()) {
+            if (event.getIndex() <= eventsSeen) {
+                events.replaceAll(sent -> RowJson.keyOf(sent).equals(RowJson.keyOf(event)) ? event : sent);
+            } else if (events.add(event) && events.size() > MAX_EVENTS) {
                 events.remove(0);
             }
-            send("history", ConsoleJson.text(json -> RowJson.write(json, seen)));
+            send(
+                    event.getIndex() <= eventsSeen ? "amended" : "history",
+                    ConsoleJson.text(json -> RowJson.write(json, event)));
         }
-    }
-
-    /** Sends an election again once it is known how long writes paused. */
-    private void takeInAmendments() {
-        long amendments = sources.history().amendments();
-        if (amendments == amendmentsSeen) {
-            return;
-        }
-        amendmentsSeen = amendments;
-        Map<String, EventHistory.Seen> elections = new HashMap<>();
-        sources.history().all().stream()
-                .filter(ConsoleFeed::isElection)
-                .forEach(seen -> elections.put(RowJson.keyOf(seen.event()), seen));
-        for (int i = 0; i < events.size(); i++) {
-            EventHistory.Seen sent = events.get(i);
-            EventHistory.Seen now = elections.getOrDefault(RowJson.keyOf(sent.event()), sent);
-            if (isElection(sent) && !now.equals(sent)) {
-                events.set(i, now);
-                send("amended", ConsoleJson.text(json -> RowJson.write(json, now)));
-            }
-        }
-    }
-
-    private static boolean isElection(EventHistory.Seen seen) {
-        return seen.event().kind() == HistoryEvent.Kind.MASTER_CHANGED;
+        eventsSeen = changes.index();
     }
 
     private void send(String event, String json) {

@@ -1,8 +1,8 @@
 package io.mqcontroller.server.console;
 
 import io.mqcontroller.controller.api.GroupsOverview.Life;
-import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.proto.controller.Event;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -13,13 +13,11 @@ final class GroupHistoryJson {
     private GroupHistoryJson() {}
 
     static byte[] of(
-            List<EventHistory.Seen> events,
-            SortedMap<BrokerId, List<LagHistory.Point>> lags,
-            List<SendHistory.Rates> sends) {
+            List<Event> events, SortedMap<BrokerId, List<LagHistory.Point>> lags, List<SendHistory.Rates> sends) {
         return ConsoleJson.bytes(json -> {
             json.writeStartObject();
             json.writeArrayPropertyStart("events");
-            for (EventHistory.Seen event : events) {
+            for (Event event : events) {
                 RowJson.write(json, event);
             }
             json.writeEndArray();

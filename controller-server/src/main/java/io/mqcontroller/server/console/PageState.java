@@ -1,7 +1,7 @@
 package io.mqcontroller.server.console;
 
-import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.proto.controller.Event;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,7 +20,7 @@ record PageState(String cursor, byte[] gzipped) {
             String nodes,
             String problems,
             Collection<GroupRow> rows,
-            Collection<EventHistory.Seen> events,
+            Collection<Event> events,
             Collection<Sample> samples) {
         return new PageState(cursor, gzip(ConsoleJson.bytes(json -> {
             json.writeStartObject();
@@ -35,7 +35,7 @@ record PageState(String cursor, byte[] gzipped) {
             }
             json.writeEndArray();
             json.writeArrayPropertyStart("history");
-            for (EventHistory.Seen event : events) {
+            for (Event event : events) {
                 RowJson.write(json, event);
             }
             json.writeEndArray();

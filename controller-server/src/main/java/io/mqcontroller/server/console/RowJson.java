@@ -1,8 +1,6 @@
 package io.mqcontroller.server.console;
 
 import io.mqcontroller.controller.api.GroupsOverview.Life;
-import io.mqcontroller.controller.history.EventHistory;
-import io.mqcontroller.controller.history.HistoryEvent;
 import io.mqcontroller.controller.reports.StateMessages;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
@@ -12,7 +10,6 @@ import io.mqcontroller.controller.state.Lifecycle;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.proto.controller.Event;
-import io.mqcontroller.server.messages.EventAnswers;
 import io.mqcontroller.wire.json.Fields;
 import io.mqcontroller.wire.json.JsonView;
 import java.util.Collection;
@@ -38,8 +35,14 @@ final class RowJson {
             .rename("key", "configKey")
             .nullIfEmpty("masterBefore", "master", "replica")
             .absentIfEmpty("cluster", "name", "leader", "detectionMs", "durationMs", "writesPausedMs", "failedSends")
-            .absentUnless(Event::getDecidedHere, "inputs")
-            .absentUnless(EventAnswers::isOperation, "what", "replica", "controller", "askedBy")
+            .absentUnless(
+                    event -> !event.getWhat().isEmpty()
+                            || event.getBrokerId() != 0
+                            || !event.getController().isEmpty(),
+                    "what",
+                    "replica",
+                    "controller",
+                    "askedBy")
             .absentUnless(event -> !event.getKey().isEmpty(), "configKey", "valueBefore", "value")
             .omit("index", "ordinal", "decidedHere", "addresses");
 
@@ -130,10 +133,10 @@ final class RowJson {
         }
     }
 
-    static void write(JsonGenerator json, EventHistory.Seen seen) {
-        Map<String, Object> fields = EVENT.fields(EventAnswers.of(seen));
-        fields.put("key", keyOf(seen.event()));
-        fields.put("causeDetail", seen.event().cause().detail());
+    static void write(JsonGenerator json, Event event) {
+        Map<String, Object> fields = EVENT.fields(event);
+        fields.put("key", keyOf(event));
+        fields.put("causeDetail", event.getValuesOrDefault("replicas", ""));
         Fields.write(json, fields);
     }
 
@@ -146,8 +149,8 @@ final class RowJson {
         json.writeEndArray();
     }
 
-    static String keyOf(HistoryEvent event) {
-        return event.index() + "-" + event.ordinal() + "-" + event.term();
+    static String keyOf(Event event) {
+        return event.getIndex() + "-" + event.getOrdinal() + "-" + event.getTerm();
     }
 
     static void writeKey(JsonGenerator json, GroupKey key) {

@@ -171,9 +171,7 @@ final class ControllerDaemon implements AutoCloseable {
         ControllerLoop loop = loop(new RoleNotifiers(live::notifyBrokerRoleChanged, notifier, agents));
         DiskReserve reserve = new DiskReserve(config.store(), config.get(Settings.DISK_RESERVE_BYTES));
         SelfRepairingLogStore store = ControllerStore.open(config, reserve);
-        HistoryFile history =
-                HistoryFile.open(config.store(), () -> store.knownStores().ownNumber(), loop.history());
-        stops.add(history::close);
+        HistoryFile.read(config.store(), store.knownStores().ownNumber(), loop.history());
         NettyTransport transport =
                 new NettyTransport(SettingsOf.peers(config, new RememberedStores(store)), loops, security.ofMembers());
         security.tls().whenChanged(transport::redial);
@@ -195,9 +193,8 @@ final class ControllerDaemon implements AutoCloseable {
         Supplier<RaftStatus> status = new MovedMembers(config, recorded, transport::moved);
         raftMetrics.watch(status);
         apacheMetrics.ifPresent(names -> names.watch(status, () -> DaemonInspector.bytesBelow(config.store())));
-        OperatorActions actions = new OperatorActions(config.self(), status, loop.history());
+        OperatorActions actions = new OperatorActions(config.self(), loop.service());
         ConfigChangeListener.register(live, loop, actions, security.access().trusted());
-        loop.tellMembers(recorded);
 
         // Before Raft reads its log: probes are answered meanwhile, and the first election does not wait for the ports.
         List<HealthCheck> alive = Health.live(loops, loop::isRunning);

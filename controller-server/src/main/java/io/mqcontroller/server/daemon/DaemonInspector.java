@@ -13,6 +13,7 @@ import io.mqcontroller.controller.loop.ControllerLoop;
 import io.mqcontroller.controller.replication.ReplicatedState;
 import io.mqcontroller.controller.replication.StateDigest;
 import io.mqcontroller.controller.reports.ProblemReporter;
+import io.mqcontroller.mqctl.config.ConfigChange;
 import io.mqcontroller.proto.controller.OperatorReply;
 import io.mqcontroller.proto.controller.OperatorRequest;
 import io.mqcontroller.proto.controller.QuorumSurvival;
@@ -128,8 +129,8 @@ final class DaemonInspector implements NodeInspector {
     }
 
     @Override
-    public List<EventHistory.Seen> history() {
-        return loop.history().all();
+    public EventHistory history() {
+        return loop.history();
     }
 
     @Override

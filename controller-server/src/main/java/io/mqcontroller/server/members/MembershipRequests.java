@@ -1,5 +1,6 @@
 package io.mqcontroller.server.members;
 
+import io.mqcontroller.controller.history.OperatorAction;
 import io.mqcontroller.controller.history.OperatorActions;
 import io.mqcontroller.proto.controller.AddLearner;
 import io.mqcontroller.proto.controller.Member;
@@ -21,9 +22,11 @@ import io.mqcontroller.raft.transport.HostPort;
 import io.mqcontroller.server.messages.Replies;
 import io.mqcontroller.server.port.BadRequestException;
 import io.mqcontroller.server.port.ControllerMembers;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
 /** Serves requests that read or change the members of the controllers' own cluster. */
@@ -43,28 +46,46 @@ public final class MembershipRequests {
     public CompletionStage<ServerFrame.Builder> serve(MembershipRequest request, String by) throws BadRequestException {
         return begin(request).thenApply(answer -> {
             if (answer.getStatus().getCode() == StatusCode.OK) {
-                actions.asked(describe(request), by);
+                note(request, by);
             }
             return answer;
         });
     }
 
-    private static String describe(MembershipRequest request) {
-        return switch (request.getChangeCase()) {
+    private void note(MembershipRequest request, String by) {
+        BiConsumer<OperatorAction, Map<String, String>> asked =
+                (action, values) -> actions.asked(action, values, Optional.empty(), by);
+        switch (request.getChangeCase()) {
             case ADD_LEARNER ->
-                "add controller " + request.getAddLearner().getNodeId() + " at "
-                        + request.getAddLearner().getAddress();
-            case PROMOTE -> "promote controller " + request.getPromote().getNodeId();
-            case REMOVE -> "remove controller " + request.getRemove().getNodeId();
+                asked.accept(
+                        OperatorAction.ADD_CONTROLLER,
+                        Map.of(
+                                "id",
+                                request.getAddLearner().getNodeId(),
+                                "address",
+                                request.getAddLearner().getAddress()));
+            case PROMOTE ->
+                asked.accept(
+                        OperatorAction.PROMOTE_CONTROLLER,
+                        Map.of("id", request.getPromote().getNodeId()));
+            case REMOVE ->
+                asked.accept(
+                        OperatorAction.REMOVE_CONTROLLER,
+                        Map.of("id", request.getRemove().getNodeId()));
             case REPLACE ->
-                "replace controller " + request.getReplace().getVoter() + " by "
-                        + request.getReplace().getLearner();
+                asked.accept(
+                        OperatorAction.REPLACE_CONTROLLER,
+                        Map.of(
+                                "id",
+                                request.getReplace().getVoter(),
+                                "learner",
+                                request.getReplace().getLearner()));
             case TRANSFER ->
-                request.getTransfer().getNodeId().isEmpty()
-                        ? "transfer leadership"
-                        : "transfer leadership to " + request.getTransfer().getNodeId();
-            case CHANGE_NOT_SET -> "";
-        };
+                asked.accept(
+                        OperatorAction.TRANSFER_LEADERSHIP,
+                        Map.of("id", request.getTransfer().getNodeId()));
+            case CHANGE_NOT_SET -> {}
+        }
     }
 
     private CompletionStage<ServerFrame.Builder> begin(MembershipRequest request) throws BadRequestException {

@@ -24,7 +24,7 @@ public interface NodeInspector {
     CompletionStage<Inspection> inspect();
 
     /** The events that this controller has seen since its start, the oldest first. */
-    List<EventHistory.Seen> history();
+    EventHistory history();
 
     /** What is wrong with groups, as far as this controller knows. */
     ProblemReporter problems();

@@ -29,6 +29,7 @@ import io.mqcontroller.controller.state.ElectableOffer;
 import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Limits;
+import io.mqcontroller.controller.state.Observed;
 import io.mqcontroller.controller.state.Origin;
 import io.mqcontroller.controller.state.SyncStateSet;
 import io.mqcontroller.proto.controller.AdmitHostRequest;
@@ -242,6 +243,11 @@ public final class AgentRequests {
                 request.hasDownMs() && request.getDownMs() >= 0
                         ? OptionalLong.of(request.getDownMs())
                         : OptionalLong.empty(),
+                switch (request.getObserved()) {
+                    case BROKER_EXITED -> Observed.EXITED;
+                    case BROKER_HUNG, BROKER_HUNG_AND_KILLED -> Observed.HUNG;
+                    case BROKER_END_UNSPECIFIED, UNRECOGNIZED -> Observed.EXITED_OR_HUNG;
+                },
                 connection.origin());
     }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.ControllerService.CleanBrokers;
 import io.mqcontroller.controller.api.LogOrder;
+import io.mqcontroller.controller.history.OperatorAction;
 import io.mqcontroller.controller.history.OperatorActions;
 import io.mqcontroller.controller.reports.StateMessages;
 import io.mqcontroller.controller.state.GroupKey;
@@ -40,7 +41,6 @@ import io.mqcontroller.server.members.NodeInspector;
 import io.mqcontroller.server.members.SnapshotRequests;
 import io.mqcontroller.server.messages.AgentRequests;
 import io.mqcontroller.server.messages.BrokersAnswers;
-import io.mqcontroller.server.messages.EventAnswers;
 import io.mqcontroller.server.messages.Replies;
 import io.mqcontroller.server.port.BadRequestException;
 import io.mqcontroller.server.port.ControllerMembers;
@@ -105,10 +105,9 @@ public final class OperatorRequests {
             case CLEAN_GROUP -> clean(requests.cleanBrokers(request.getCleanGroup()), requests.remote());
             case EVENTS ->
                 done(OperatorReply.newBuilder()
-                        .setEvents(EventAnswers.of(
-                                inspector.history(),
-                                request.getEvents(),
-                                inspector.view().metadata())));
+                        .setEvents(inspector
+                                .history()
+                                .reply(request.getEvents(), inspector.view().metadata())));
             case STATE_HASH ->
                 inspector
                         .stateHash(request.getStateHash().getIndex())
@@ -147,24 +146,24 @@ public final class OperatorRequests {
 
     private CompletionStage<ServerFrame.Builder> announce(AnnounceRequest request, AgentRequests requests)
             throws BadRequestException {
-        String what = switch (request.getProcedure()) {
-            case PROCEDURE_ADD_GROUP -> "add the group";
-            case PROCEDURE_RETIRE_GROUP -> "retire the group";
-            case PROCEDURE_CANCEL_RETIREMENT -> "cancel the retirement";
-            case PROCEDURE_REBUILD_STOPPED_REPLICA -> "rebuild a stopped replica";
+        OperatorAction what = switch (request.getProcedure()) {
+            case PROCEDURE_ADD_GROUP -> OperatorAction.ADD_GROUP;
+            case PROCEDURE_RETIRE_GROUP -> OperatorAction.RETIRE_GROUP;
+            case PROCEDURE_CANCEL_RETIREMENT -> OperatorAction.CANCEL_RETIREMENT;
+            case PROCEDURE_REBUILD_STOPPED_REPLICA -> OperatorAction.REBUILD_REPLICA;
             case PROCEDURE_UNSPECIFIED, UNRECOGNIZED ->
                 throw new BadRequestException("unknown procedure; upgrade the controllers");
         };
         GroupKey group = requests.group(request.getGroup());
         Optional<Phase> phase = phaseOf(request.getPhase());
         if (phase.isEmpty()) {
-            actions.announced(group, what, requests.remote());
+            actions.asked(what, Map.of(), Optional.of(group), requests.remote());
             return done(OperatorReply.newBuilder());
         }
         var wanted = new ControllerService.EnterPhase(group, phase.get(), OperatorActions.clientOf(requests.remote()));
         return service.enterPhase(wanted)
                 .thenApply(reply -> Replies.of(reply, (frame, recorded) -> {
-                    actions.announced(group, what, requests.remote());
+                    actions.asked(what, Map.of(), Optional.of(group), requests.remote());
                     frame.setOperator(OperatorReply.newBuilder()
                             .setAnnounce(AnnounceReply.newBuilder().setRecorded(recorded)));
                 }));
@@ -206,7 +205,7 @@ public final class OperatorRequests {
     }
 
     private CompletionStage<ServerFrame.Builder> clean(CleanBrokers wanted, String by) {
-        return actions.cleaned(service.cleanBrokers(wanted), wanted, by)
+        return actions.clean(wanted, by)
                 .thenApply(reply -> Replies.of(
                         reply,
                         (frame, group) -> frame.setOperator(
@@ -214,7 +213,7 @@ public final class OperatorRequests {
     }
 
     private CompletionStage<ServerFrame.Builder> pause(ControllerService.PauseElections wanted) {
-        return actions.paused(service.pauseElections(wanted), wanted)
+        return actions.pause(wanted)
                 .thenApply(reply -> Replies.of(reply, (frame, paused) -> {
                     PauseElectionsReply.Builder message =
                             PauseElectionsReply.newBuilder().setChanged(paused.changed());
@@ -227,7 +226,7 @@ public final class OperatorRequests {
             throws BadRequestException {
         ControllerService.AdmitHost wanted = requests.admitHost(request);
         GroupKey group = requests.group(request.getGroup());
-        return actions.admitted(service.admitHost(wanted), group, wanted.host(), requests.remote())
+        return actions.admit(wanted, group, requests.remote())
                 .thenApply(reply -> Replies.of(
                         reply,
                         (frame, untilWallMs) -> frame.setOperator(OperatorReply.newBuilder()
@@ -236,10 +235,7 @@ public final class OperatorRequests {
 
     private CompletionStage<ServerFrame.Builder> dismiss(DismissLossRequest request, AgentRequests requests)
             throws BadRequestException {
-        return actions.dismissed(
-                        service.dismissLosses(requests.dismissLosses(request)),
-                        requests.group(request.getGroup()),
-                        requests.remote())
+        return actions.dismiss(requests.dismissLosses(request), requests.group(request.getGroup()), requests.remote())
                 .thenApply(reply -> Replies.of(reply, (frame, losses) -> {
                     DismissLossReply.Builder message = DismissLossReply.newBuilder();
                     losses.forEach(loss -> message.addDismissed(StateMessages.of(loss)));
@@ -274,7 +270,7 @@ public final class OperatorRequests {
         }
         if (!level.isEmpty() && inspector.setLogLevel(logger, level)) {
             // Who silences the log can't silence this.
-            actions.asked("set log level of " + (logger.isEmpty() ? "all" : logger) + " to " + level, by);
+            actions.asked(OperatorAction.SET_LOG_LEVEL, Map.of("logger", logger, "level", level), Optional.empty(), by);
         }
         String now = inspector
                 .logLevel(logger)

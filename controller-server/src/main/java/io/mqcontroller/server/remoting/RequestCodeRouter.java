@@ -166,7 +166,7 @@ final class RequestCodeRouter {
                 CleanBrokers clean = requests.cleanBrokers(frame);
                 answer(
                         pending,
-                        actions.cleaned(service.cleanBrokers(clean), clean, connection.by()),
+                        actions.clean(clean, connection.by()),
                         group -> Answer.success(),
                         UnaryOperator.identity());
             }
@@ -198,9 +198,9 @@ final class RequestCodeRouter {
      * history. An election that takes longer than brokers and mqadmin wait is answered before its end, and goes on.
      */
     private CompletionStage<Reply<Elected>> elect(ElectMaster request, RemotingConnection connection) {
-        CompletionStage<Reply<Elected>> election = service.electMaster(request);
+
         CompletionStage<Reply<Elected>> noted =
-                request.designate() ? actions.elected(election, request, connection.by()) : election;
+                request.designate() ? actions.elect(request, connection.by()) : service.electMaster(request);
         return noted.toCompletableFuture()
                 .copy()
                 .completeOnTimeout(

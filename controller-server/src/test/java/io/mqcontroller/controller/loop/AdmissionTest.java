@@ -30,6 +30,7 @@ import io.mqcontroller.controller.state.Admission;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.Observed;
 import io.mqcontroller.controller.state.Origin;
 import io.mqcontroller.controller.state.Origin.Trust;
 import io.mqcontroller.controller.state.Refusal;
@@ -257,7 +258,8 @@ class AdmissionTest {
         assertRejected(other.elect());
         assertRejected(h.ask(RequestHandler::electMaster, new ElectMaster(other.ref(), Optional.empty(), false)), host);
         assertRejected(h.ask(
-                RequestHandler::brokerEnded, new BrokerEnded(GROUP, other.id, 1, OptionalLong.empty(), other.origin)));
+                RequestHandler::brokerEnded,
+                new BrokerEnded(GROUP, other.id, 1, OptionalLong.empty(), Observed.EXITED, other.origin)));
         assertRejected(
                 h.ask(RequestHandler::locateAgent, new ReplicaRef(other.ref(), slave.id, Optional.of(other.id))));
         assertRejected(h.ask(

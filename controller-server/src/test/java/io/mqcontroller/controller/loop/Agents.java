@@ -16,6 +16,8 @@ import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
+import io.mqcontroller.controller.state.Observed;
+import io.mqcontroller.controller.state.Origin;
 import io.mqcontroller.controller.state.Unfitness;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.DurabilitySettings;
@@ -179,6 +181,15 @@ final class Agents {
             return h.ask(
                     RequestHandler::brokerEnded,
                     new BrokerEnded(broker.group, id(), masterEpoch, OptionalLong.empty()));
+        }
+
+        /** Its companion reports this; a slave's names no epoch. */
+        void reported(Observed end, int masterEpoch, long downMs) {
+            h.ask(
+                            RequestHandler::brokerEnded,
+                            new BrokerEnded(
+                                    broker.group, id(), masterEpoch, OptionalLong.of(downMs), end, Origin.INTERNAL))
+                    .value();
         }
 
         /** Stops its heartbeats, and leaves its connection open. */

@@ -15,9 +15,12 @@ import io.mqcontroller.controller.api.ControllerService.Heartbeat;
 import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.api.RoleView;
+import io.mqcontroller.controller.history.EventCause;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.proto.controller.Event;
+import io.mqcontroller.proto.controller.EventKind;
 import io.mqcontroller.raft.core.NodeId;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -199,6 +202,24 @@ class ControllerLoopTest {
                         .view()
                         .metadata()
                         .equals(second.loop.view().metadata()));
+
+        follower.service()
+                .tell(EventCause.OPERATOR
+                        .event(EventKind.CONFIG_CHANGED)
+                        .setController("n9")
+                        .build());
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            List<Event> events = second.loop.history().all();
+            assertEquals(
+                    1,
+                    events.stream()
+                            .filter(event -> event.getKind() == EventKind.CONFIG_CHANGED)
+                            .count());
+            assertEquals(5, events.stream().filter(Event::hasDurationMs).count(), "the first leader's elections");
+            members.values()
+                    .forEach(
+                            member -> assertEquals(events, member.loop.history().all()));
+        });
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.mqcontroller.controller.loop;
 
+import io.mqcontroller.controller.api.AuthoredAnswer;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerObserver;
 import io.mqcontroller.controller.api.ControllerService;
@@ -19,14 +20,14 @@ import io.mqcontroller.controller.decide.ElectionPolicy;
 import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.decide.InSyncFirstPolicy;
 import io.mqcontroller.controller.history.EventHistory;
-import io.mqcontroller.controller.history.HistoryEvent;
-import io.mqcontroller.controller.history.HistorySink;
 import io.mqcontroller.controller.mastership.ControllerSettings;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ElectionReason;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Refusal;
+import io.mqcontroller.proto.controller.Event;
+import io.mqcontroller.proto.controller.EventKind;
 import io.mqcontroller.proto.controller.GroupProblems;
 import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
@@ -56,8 +57,7 @@ public final class CoreHarness {
     RoleView lastPush;
     final List<NodeId> leaders = new ArrayList<>();
     final Recorder observer = new Recorder();
-    final List<HistoryEvent> history = new ArrayList<>();
-    final EventHistory kept = new EventHistory(100, () -> 1);
+    final EventHistory history = new EventHistory(200);
     final ControllerCore core;
     final Map<String, Broker> brokers = new LinkedHashMap<>();
     boolean commits = true;
@@ -157,26 +157,7 @@ public final class CoreHarness {
     }
 
     CoreHarness(ElectionPolicy policy, ControllerSettings settings) {
-        core = new ControllerCore(settings, raft, policy, new Notifications(), observer, new Events(), () -> nowMs);
-    }
-
-    /** Records the events as they were added, and as operators see them. */
-    private final class Events implements HistorySink {
-        @Override
-        public void add(HistoryEvent event) {
-            history.add(event);
-            kept.add(event);
-        }
-
-        @Override
-        public void writesResumed(GroupKey group, int masterEpoch, long pausedMs) {
-            kept.writesResumed(group, masterEpoch, pausedMs);
-        }
-
-        @Override
-        public void sendsFailed(GroupKey group, int masterEpoch, long sends) {
-            kept.sendsFailed(group, masterEpoch, sends);
-        }
+        core = new ControllerCore(settings, raft, policy, new Notifications(), observer, history, () -> nowMs);
     }
 
     /** Records the announcements to brokers and agents. */
@@ -253,6 +234,13 @@ public final class CoreHarness {
     <Q, T> Answer<T> ask(ControllerEvent.UseCase<Q, T> useCase, Q request) {
         Answer<T> answer = new Answer<>();
         deliver(new ControllerEvent.Ask<>(useCase, request, answer::set));
+        return answer;
+    }
+
+    /** The same for an operator's request. */
+    <Q, T> Answer<T> askAs(String by, ControllerEvent.UseCase<Q, T> useCase, Q request) {
+        Answer<T> answer = new Answer<>();
+        deliver(new ControllerEvent.Ask<>(useCase, request, new AuthoredAnswer<T>(by, answer::set)));
         return answer;
     }
 
@@ -340,13 +328,10 @@ public final class CoreHarness {
     }
 
     /** The kept events of this kind, the newest first. */
-    List<HistoryEvent> events(HistoryEvent.Kind kind) {
-        List<HistoryEvent> found = new ArrayList<>();
-        kept.all().stream()
-                .map(EventHistory.Seen::event)
-                .filter(event -> event.kind() == kind)
-                .forEach(event -> found.add(0, event));
-        return found;
+    List<Event> events(EventKind kind) {
+        return history.all().reversed().stream()
+                .filter(event -> event.getKind() == kind)
+                .toList();
     }
 
     /** The problems by the newest view. */

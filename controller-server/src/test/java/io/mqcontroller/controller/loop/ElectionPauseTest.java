@@ -5,10 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.ControllerService;
-import io.mqcontroller.controller.history.HistoryEvent.Kind;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.state.GroupProblem.Reason;
 import io.mqcontroller.controller.state.Refusal;
+import io.mqcontroller.proto.controller.Event;
+import io.mqcontroller.proto.controller.EventKind;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -63,8 +64,8 @@ class ElectionPauseTest {
         assertEquals(2, h.master("g"));
         assertEquals(
                 List.of("pause expired", "pause expired"),
-                h.events(Kind.ELECTIONS_RESUMED).stream()
-                        .map(event -> event.cause().text())
+                h.events(EventKind.ELECTIONS_RESUMED).stream()
+                        .map(Event::getCause)
                         .toList());
     }
 

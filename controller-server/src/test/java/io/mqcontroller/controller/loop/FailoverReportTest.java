@@ -1,18 +1,15 @@
 package io.mqcontroller.controller.loop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.HandOverReport;
-import io.mqcontroller.controller.history.EventHistory;
-import io.mqcontroller.controller.history.HistoryEvent;
-import io.mqcontroller.controller.history.HistoryEvent.Kind;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.Event;
-import io.mqcontroller.proto.controller.EventsRequest;
-import io.mqcontroller.server.messages.EventAnswers;
+import io.mqcontroller.proto.controller.EventKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,8 +26,10 @@ class FailoverReportTest {
     private final Agent one = replicas.get(0);
     private final Agent two = replicas.get(1);
 
-    private HistoryEvent election() {
-        return h.events(Kind.MASTER_CHANGED).get(0);
+    /** The newest election, after its amendments have been committed. */
+    private Event election() {
+        agents.pass(1_100);
+        return h.events(EventKind.MASTER_CHANGED).get(0);
     }
 
     @Test
@@ -39,13 +38,13 @@ class FailoverReportTest {
         one.freeze();
         two.fenced = true;
         agents.pass(3_000);
-        assertEquals(OptionalLong.empty(), election().decision().orElseThrow().writesPausedMs());
+        assertFalse(h.events(EventKind.MASTER_CHANGED).getFirst().hasWritesPausedMs());
         two.fenced = false;
         agents.pass(2_000);
-        HistoryEvent.Decided times = election().decision().orElseThrow();
-        assertEquals(OptionalLong.of(2_000), times.detectionMs());
-        assertEquals(OptionalLong.of(250), times.durationMs());
-        assertEquals(OptionalLong.of(3_500), times.writesPausedMs());
+        Event times = election();
+        assertEquals(2_000, times.getDetectionMs());
+        assertEquals(250, times.getDurationMs());
+        assertEquals(3_500, times.getWritesPausedMs());
     }
 
     @ParameterizedTest
@@ -59,9 +58,9 @@ class FailoverReportTest {
                 new ControllerService.BrokerEnded(CoreHarness.key("g"), one.id(), 1, OptionalLong.of(downMs)));
         h.settle();
         two.beat();
-        HistoryEvent.Decided times = election().decision().orElseThrow();
-        assertEquals(OptionalLong.of(downMs), times.detectionMs());
-        assertEquals(OptionalLong.of(downMs), times.writesPausedMs());
+        Event times = election();
+        assertEquals(downMs, times.getDetectionMs());
+        assertEquals(downMs, times.getWritesPausedMs());
     }
 
     @Test
@@ -76,7 +75,7 @@ class FailoverReportTest {
                 new ControllerService.BrokerEnded(CoreHarness.key("g"), one.id(), 1, OptionalLong.of(0)));
         h.settle();
         two.beat();
-        assertEquals(OptionalLong.of(500), election().decision().orElseThrow().writesPausedMs());
+        assertEquals(500, election().getWritesPausedMs());
     }
 
     @Test
@@ -89,20 +88,17 @@ class FailoverReportTest {
         one.beat();
         h.settle();
         two.beat();
-        assertEquals(OptionalLong.of(40), election().decision().orElseThrow().writesPausedMs());
+        assertEquals(40, election().getWritesPausedMs());
     }
 
     @Test
-    void anEventGetsItsAddressesOnlyInAReply() {
-        agents.pass(2_000);
-        EventHistory.Seen seen = new EventHistory.Seen(election(), 1);
-        Event sent = EventAnswers.of(
-                        List.of(seen),
-                        EventsRequest.getDefaultInstance(),
-                        h.core.view().metadata())
-                .getEvents(0);
-        assertEquals(Map.of(1L, one.broker.address, 2L, two.broker.address), sent.getAddressesMap());
-        assertEquals(sent.toBuilder().clearAddresses().build(), EventAnswers.of(seen));
+    void anEventKeepsTheAddressOfARemovedReplica() {
+        one.kill();
+        agents.pass(3_000);
+        h.clean("g", false, 1).value();
+        Map<Long, String> addresses = Map.of(1L, one.broker.address, 2L, two.broker.address);
+        assertEquals(addresses, election().getAddressesMap());
+        assertEquals(addresses, h.events(EventKind.REPLICAS_REMOVED).getFirst().getAddressesMap());
     }
 
     @Test
@@ -110,10 +106,10 @@ class FailoverReportTest {
         agents.pass(2_000);
         h.electFor(one.broker);
         agents.pass(3_000);
-        assertEquals("master lost its role", election().cause().text());
+        assertEquals("master lost its role", election().getCause());
         one.register().value();
         agents.pass(3_000);
-        assertEquals("master restarted", election().cause().text());
+        assertEquals("master restarted", election().getCause());
     }
 
     @Test
@@ -125,11 +121,9 @@ class FailoverReportTest {
         one.beat();
         h.commits = true;
         h.settle();
-        HistoryEvent death = h.events(Kind.MASTER_CHANGED).get(1);
-        assertEquals("master dead", death.cause().text());
-        assertTrue(
-                death.decision().orElseThrow().inputs().get(0).startsWith("1, in sync: no heartbeat"),
-                death.toString());
+        Event death = h.events(EventKind.MASTER_CHANGED).get(1);
+        assertEquals("master dead", death.getCause());
+        assertTrue(death.getInputs(0).startsWith("1, in sync: no heartbeat"), death.toString());
     }
 
     @Test
@@ -141,7 +135,7 @@ class FailoverReportTest {
         agents.inSync("g", 1);
         assertEquals(
                 "slave is down",
-                h.events(Kind.SYNC_STATE_SET_CHANGED).get(0).cause().text());
+                h.events(EventKind.SYNC_STATE_SET_CHANGED).get(0).getCause());
         assertEquals("east", h.details("g").getReplicas(1).getZone());
     }
 

@@ -128,14 +128,21 @@ class FailoverTest {
         }
         h.pass(1_000);
         h.brokers.values().forEach(b -> b.beating = false);
-        int before = h.raft.proposalCount;
+        int before = h.raft.log.size();
         h.pass(60_000);
         for (int i = 0; i < 1000; i++) {
             assertEquals(Optional.empty(), h.group("g" + i).master());
             assertEquals(2, h.group("g" + i).masterEpoch());
             assertEquals(ids(1), h.group("g" + i).syncStateSet().members());
         }
-        assertEquals(before + 1, h.raft.proposalCount);
+        assertEquals(
+                List.of(1000, 0, 0),
+                h.raft.log.stream()
+                        .skip(before)
+                        .map(entry ->
+                                RecordCodec.decode(entry.command()).records().size())
+                        .toList(),
+                "the two other entries have only notes: amendments, and the count of the dead replicas");
         assertEquals(1000, h.observer.nobody.size(), "said once for each group");
         assertTrue(h.observer.nobody.get(0).contains("SyncStateSet {1} is dead (1: no heartbeat for 10 s)"));
     }

@@ -10,6 +10,7 @@ import io.mqcontroller.raft.core.EntryKind;
 import io.mqcontroller.raft.core.LogPosition;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.core.ProposalId;
+import io.mqcontroller.raft.core.RaftStatus;
 import io.mqcontroller.raft.core.Rejection;
 import io.mqcontroller.raft.node.ProposalResult;
 import io.mqcontroller.raft.node.ReadResult;
@@ -34,6 +35,8 @@ public final class FakeConsensus implements Consensus {
     List<String> voters = List.of("n0", "n1", "n2");
     List<String> silent = List.of();
     Map<String, String> hosts = Map.of("n0", "10.1.0.1", "n1", "10.1.0.2", "n2", "10.1.0.3");
+
+    Optional<RaftStatus> status = Optional.empty();
 
     record Proposal(long number, Bytes command) {}
 
@@ -69,6 +72,11 @@ public final class FakeConsensus implements Consensus {
                         .map(NodeId::new)
                         .toList(),
                 id -> List.of(hosts.getOrDefault(id.value(), "")));
+    }
+
+    @Override
+    public Optional<RaftStatus> status() {
+        return status;
     }
 
     @Override

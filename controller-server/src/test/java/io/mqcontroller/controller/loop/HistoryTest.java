@@ -9,13 +9,13 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.mqcontroller.controller.api.ControllerService;
-import io.mqcontroller.controller.history.EventHistory;
-import io.mqcontroller.controller.history.HistoryEvent;
-import io.mqcontroller.controller.history.HistoryEvent.Kind;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.replication.RecentStates;
 import io.mqcontroller.controller.replication.ReplicatedState;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.proto.controller.Event;
+import io.mqcontroller.proto.controller.EventKind;
+import io.mqcontroller.proto.controller.EventsRequest;
 import io.mqcontroller.raft.LoggedText;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,13 +27,12 @@ import org.slf4j.LoggerFactory;
 class HistoryTest {
     private final CoreHarness h = CoreHarness.leading();
 
-    private List<HistoryEvent> of(Kind kind) {
-        return h.history.stream().filter(event -> event.kind() == kind).toList();
+    private List<Event> of(EventKind kind) {
+        return h.events(kind).reversed();
     }
 
-    private HistoryEvent last(Kind kind) {
-        List<HistoryEvent> found = of(kind);
-        return found.get(found.size() - 1);
+    private Event last(EventKind kind) {
+        return of(kind).getLast();
     }
 
     @Test
@@ -46,17 +45,17 @@ class HistoryTest {
         both.get(1).beat().value();
         h.pass(1_000);
 
-        HistoryEvent election = last(Kind.MASTER_CHANGED);
+        Event election = last(EventKind.MASTER_CHANGED);
 
-        assertEquals(Optional.of(new BrokerId(1)), election.before().master());
-        assertEquals(Optional.of(new BrokerId(2)), election.after().master());
-        assertEquals("master dead", election.cause().text());
-        assertEquals(CoreHarness.ids(1, 2), election.before().syncStateSet().members());
-        assertEquals(CoreHarness.ids(2), election.after().syncStateSet().members());
-        List<String> inputs = election.decision().orElseThrow().inputs();
+        assertEquals(1, election.getMasterBefore());
+        assertEquals(2, election.getMaster());
+        assertEquals("master dead", election.getCause());
+        assertEquals(List.of(1L, 2L), election.getSyncStateSetBeforeList());
+        assertEquals(List.of(2L), election.getSyncStateSetList());
+        List<String> inputs = election.getInputsList();
         assertTrue(inputs.get(0).startsWith("1, in sync: no heartbeat for "), inputs.toString());
         assertTrue(inputs.get(1).startsWith("2, in sync: alive"), inputs.toString());
-        long tookMs = election.decision().orElseThrow().durationMs().orElseThrow();
+        long tookMs = election.getDurationMs();
         // From when the death was noticed until the lease was over.
         assertTrue(tookMs > 1_000 && tookMs <= Agents.COUNTED_MS, "took " + tookMs);
     }
@@ -66,24 +65,24 @@ class HistoryTest {
         h.group("g", 1);
         h.kill(h.broker("g", 1));
         h.pass(5_000);
-        assertEquals(Optional.empty(), last(Kind.MASTER_CHANGED).after().master());
+        assertEquals(0, last(EventKind.MASTER_CHANGED).getMaster());
 
         h.broker("g", 1).connection = 77;
         h.broker("g", 1).beating = true;
         h.pass(2_000);
 
-        HistoryEvent back = last(Kind.MASTER_CHANGED);
-        assertEquals("master missing", back.cause().text());
-        assertTrue(back.decision().orElseThrow().durationMs().orElseThrow() >= 4_000, back.toString());
+        Event back = last(EventKind.MASTER_CHANGED);
+        assertEquals("master missing", back.getCause());
+        assertTrue(back.getDurationMs() >= 4_000, back.toString());
     }
 
     @Test
     void aChangeOfTheSetIsToldWithItsCause() {
         h.group("g", 2);
-        HistoryEvent grown = last(Kind.SYNC_STATE_SET_CHANGED);
-        assertEquals("slave caught up", grown.cause().text());
-        assertEquals(CoreHarness.ids(1), grown.before().syncStateSet().members());
-        assertEquals(CoreHarness.ids(1, 2), grown.after().syncStateSet().members());
+        Event grown = last(EventKind.SYNC_STATE_SET_CHANGED);
+        assertEquals("slave caught up", grown.getCause());
+        assertEquals(List.of(1L), grown.getSyncStateSetBeforeList());
+        assertEquals(List.of(1L, 2L), grown.getSyncStateSetList());
 
         h.alter(
                         "g",
@@ -92,13 +91,12 @@ class HistoryTest {
                         CoreHarness.ids(1),
                         h.group("g").syncStateSet().epoch())
                 .value();
-        assertEquals(
-                "slave is behind", last(Kind.SYNC_STATE_SET_CHANGED).cause().text());
+        assertEquals("slave is behind", last(EventKind.SYNC_STATE_SET_CHANGED).getCause());
 
         h.kill(h.broker("g", 2));
         h.pass(1_000);
         h.clean("g", false, 2).value();
-        assertEquals("operator removed {2}", last(Kind.REPLICAS_REMOVED).cause().text());
+        assertEquals("operator removed {2}", last(EventKind.REPLICAS_REMOVED).getCause());
     }
 
     @Test
@@ -108,14 +106,13 @@ class HistoryTest {
         drain(true);
         drain(false);
 
-        HistoryEvent begun = of(Kind.REPLICA_DRAINED).get(0);
-        assertEquals(1, of(Kind.REPLICA_DRAINED).size(), "asking again changes nothing");
-        assertEquals(Optional.of(CoreHarness.key("g")), begun.group());
-        assertEquals(
-                Optional.of(new BrokerId(2)), begun.operation().orElseThrow().replica());
-        assertEquals("operator", begun.cause().text());
-        assertEquals(Optional.of(new BrokerId(1)), begun.after().master());
-        assertEquals(1, of(Kind.REPLICA_UNDRAINED).size());
+        Event begun = of(EventKind.REPLICA_DRAINED).get(0);
+        assertEquals(1, of(EventKind.REPLICA_DRAINED).size(), "asking again changes nothing");
+        assertEquals("g", begun.getGroup().getBrokerName());
+        assertEquals(2, begun.getBrokerId());
+        assertEquals("operator", begun.getCause());
+        assertEquals(1, begun.getMaster());
+        assertEquals(1, of(EventKind.REPLICA_UNDRAINED).size());
     }
 
     @Test
@@ -124,13 +121,21 @@ class HistoryTest {
             h.group("g" + i, 1);
         }
         String machine = hostOf("g0");
-        h.ask(RequestHandler::drain, new ControllerService.Drain(Optional.empty(), Optional.empty(), machine, true))
+        h.askAs(
+                        "alice (secret) 10.0.0.7:4",
+                        RequestHandler::drain,
+                        new ControllerService.Drain(Optional.empty(), Optional.empty(), machine, true))
                 .value();
 
-        HistoryEvent told = last(Kind.REPLICA_DRAINED);
-        assertEquals(1, of(Kind.REPLICA_DRAINED).size());
-        assertEquals(Optional.empty(), told.group());
-        assertEquals("51 replicas", told.operation().orElseThrow().what());
+        Event told = last(EventKind.REPLICA_DRAINED);
+        assertEquals(1, of(EventKind.REPLICA_DRAINED).size());
+        assertFalse(told.hasGroup());
+        assertEquals("51 replicas", told.getWhat());
+        assertEquals("alice on " + machine, told.getUser() + " on " + told.getMachine());
+        EventsRequest ofOneGroup =
+                EventsRequest.newBuilder().setBrokerName("g7").build();
+        assertEquals(
+                told, h.history.select(ofOneGroup, h.core.state().metadata()).getLast());
     }
 
     private String hostOf(String group) {
@@ -144,39 +149,6 @@ class HistoryTest {
                         new ControllerService.Drain(
                                 Optional.of(CoreHarness.key("g")), Optional.of(new BrokerId(2)), "", drained))
                 .value();
-    }
-
-    @Test
-    void whoOnlyFollowsKnowsWhatButNotWhy() {
-        CoreHarness follower = new CoreHarness();
-        follower.follow(CoreHarness.OTHER);
-        h.group("g", 1);
-        follower.deliver(new ControllerEvent.Committed(h.raft.log));
-
-        HistoryEvent leader = follower.history.get(0);
-        assertEquals(Optional.of(CoreHarness.OTHER), leader.leader());
-        HistoryEvent election = follower.history.get(follower.history.size() - 1);
-        assertEquals(Kind.MASTER_CHANGED, election.kind());
-        assertEquals(Optional.empty(), election.decision());
-        assertFalse(election.replayed());
-        HistoryEvent same = last(Kind.MASTER_CHANGED);
-        assertEquals(same.index(), election.index());
-        assertEquals(same.ordinal(), election.ordinal());
-    }
-
-    @Test
-    void whatIsReadBackFromTheOwnLogHasNoTime() {
-        h.group("g", 1);
-        CoreHarness restarted = new CoreHarness();
-        restarted.deliver(new ControllerEvent.Committed(h.raft.log));
-        assertTrue(restarted.history.stream().allMatch(HistoryEvent::replayed));
-
-        EventHistory seen = new EventHistory(2, () -> 42);
-        restarted.history.forEach(seen::add);
-        seen.add(h.history.get(0));
-        assertEquals(2, seen.all().size());
-        assertEquals(0, seen.all().get(0).atWallMs());
-        assertEquals(42, seen.all().get(1).atWallMs());
     }
 
     @Test
@@ -208,7 +180,7 @@ class HistoryTest {
     @Test
     void statesOfTheNewestEntriesCanBeCompared() {
         h.group("g", 2);
-        long index = of(Kind.MASTER_CHANGED).get(0).index();
+        long index = of(EventKind.MASTER_CHANGED).get(0).getIndex();
         List<Optional<ReplicatedState>> states = new ArrayList<>();
         h.deliver(
                 new ControllerEvent.StateAt(0, states::add),

@@ -4,9 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.ControllerService;
-import io.mqcontroller.controller.history.HistoryEvent.Kind;
 import io.mqcontroller.controller.state.Lifecycle.Phase;
 import io.mqcontroller.controller.state.Refusal;
+import io.mqcontroller.proto.controller.Event;
+import io.mqcontroller.proto.controller.EventKind;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,9 +51,7 @@ class LifecycleTest {
 
         assertEquals(
                 List.of("retired", "retiring", "serving", "adding"),
-                h.events(Kind.PHASE_CHANGED).stream()
-                        .map(event -> event.operation().orElseThrow().what())
-                        .toList());
+                h.events(EventKind.PHASE_CHANGED).stream().map(Event::getWhat).toList());
     }
 
     @Test

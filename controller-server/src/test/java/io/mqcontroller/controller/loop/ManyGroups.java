@@ -16,6 +16,7 @@ import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.controller.decide.InSyncFirstPolicy;
 import io.mqcontroller.controller.decide.Quorum;
+import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.controller.mastership.ControllerSettings;
 import io.mqcontroller.controller.replication.Consensus;
 import io.mqcontroller.controller.state.AckRule;
@@ -149,7 +150,13 @@ final class ManyGroups {
             }
         };
         return new ControllerCore(
-                settings, raft, new InSyncFirstPolicy(), (address, group) -> {}, counting, event -> {}, () -> 0);
+                settings,
+                raft,
+                new InSyncFirstPolicy(),
+                (address, group) -> {},
+                counting,
+                new EventHistory(2_000),
+                () -> 1);
     }
 
     /** Makes all groups: replica 1 is the master, and both are in the SyncStateSet. Time stands still meanwhile. */

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.HandOverReport;
-import io.mqcontroller.controller.history.HistoryEvent;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.proto.controller.DroppedMessages;
+import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.FailedAddress;
 import io.mqcontroller.proto.controller.HeldFiles;
 import io.mqcontroller.proto.controller.OverdueAges;
@@ -198,11 +198,7 @@ class MeasuredHealthTest {
         agents.pass(40_000);
         report(failing(50), two);
         assertEquals(
-                7,
-                h.kept.all().stream()
-                        .flatMap(seen -> seen.event().decision().stream())
-                        .mapToLong(HistoryEvent.Decided::failedSends)
-                        .sum());
+                7, h.history.all().stream().mapToLong(Event::getFailedSends).sum());
     }
 
     @Test

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.config.Settings;
-import io.mqcontroller.controller.history.HistoryEvent.Kind;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.mastership.ControllerSettings;
 import io.mqcontroller.controller.replication.LossCodec;
@@ -21,6 +20,8 @@ import io.mqcontroller.controller.state.Tails;
 import io.mqcontroller.controller.state.Truncation;
 import io.mqcontroller.controller.state.Truncation.Acknowledged;
 import io.mqcontroller.proto.controller.AgentStatus;
+import io.mqcontroller.proto.controller.EventKind;
+import io.mqcontroller.proto.controller.FailoverLoss;
 import io.mqcontroller.proto.controller.TruncationReport;
 import java.util.List;
 import java.util.Optional;
@@ -96,6 +97,44 @@ class MessageLossTest {
                 RequestHandler::locateAgent, new ControllerService.ReplicaRef(CoreHarness.ref("g"), new BrokerId(id)));
     }
 
+    private String lossOfTheElection() {
+        FailoverLoss loss = h.events(EventKind.MASTER_CHANGED).getFirst().getLoss();
+        return loss.getVerdict() + " " + loss.getReason() + ": " + loss.getText();
+    }
+
+    @Test
+    void anElectionIsAmendedWithTheEstimateAndThenWithTheCountOfItsLoss() {
+        Agent three = agents.start("g", 3);
+        write(9_000, 6_952);
+        one.kill();
+        agents.pass(4_000);
+        assertTrue(lossOfTheElection().startsWith("POSSIBLE WEAK_ACK: messages may be lost"), lossOfTheElection());
+
+        two.broker.epoch = h.group("g").masterEpoch();
+        agents.pass(2_000);
+        assertEquals("LOST ESTIMATED: lost at least 2.0 KiB of messages", lossOfTheElection());
+
+        report(one, Tails.open("of-one"));
+        report(three, Tails.open("of-three"));
+        dismiss("");
+        assertEquals("LOST COUNTED: lost 364 messages (5.6 MiB)", lossOfTheElection());
+    }
+
+    @Test
+    void theOldMastersHarmlessTailProvesThatTheElectionLostNothing() {
+        write(9_000, 9_000);
+        failOver(9_000);
+        report(Tails.of("t", Acknowledged.NEVER, Truncation.State.OPEN, 0));
+        assertEquals("NONE COUNTED: no acknowledged message was lost", lossOfTheElection());
+    }
+
+    @Test
+    void anUncleanElectionNeverSaysThatNothingWasLost() {
+        agents.inSync("g", 1);
+        electUncleanly();
+        assertEquals("POSSIBLE UNCLEAN: messages may be lost: the new master was not in sync", lossOfTheElection());
+    }
+
     @Test
     void twoCopiesOfTheSameMessagesCountOnce() {
         Agent three = agents.start("g", 3);
@@ -130,11 +169,11 @@ class MessageLossTest {
 
         report(Tails.of("t", Acknowledged.POSSIBLE, Truncation.State.OPEN, 300));
         assertEquals(64, onlyLoss().lostMessages());
-        assertEquals(2, h.events(Kind.MESSAGES_LOST).size(), "progress is no event");
+        assertEquals(2, h.events(EventKind.MESSAGES_LOST).size(), "progress is no event");
 
         report(Tails.of("t", Acknowledged.POSSIBLE, Truncation.State.RESENT, 364));
         assertEquals(State.RECOVERED, onlyLoss().state());
-        assertEquals(1, h.events(Kind.LOSS_RESOLVED).size());
+        assertEquals(1, h.events(EventKind.LOSS_RESOLVED).size());
         assertEquals(0, h.problems().getCritical());
         report();
         assertEquals(List.of(), h.group("g").losses());
@@ -170,8 +209,8 @@ class MessageLossTest {
         failOver(1_000);
         report(Tails.of("t", Acknowledged.NEVER, Truncation.State.OPEN, 0));
         assertEquals(State.HARMLESS, onlyLoss().state());
-        assertEquals(List.of(), h.events(Kind.MESSAGES_LOST));
-        assertEquals(1, h.events(Kind.TAIL_TRUNCATED).size());
+        assertEquals(List.of(), h.events(EventKind.MESSAGES_LOST));
+        assertEquals(1, h.events(EventKind.TAIL_TRUNCATED).size());
     }
 
     @Test

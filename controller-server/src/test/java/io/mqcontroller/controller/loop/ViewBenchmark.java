@@ -66,7 +66,6 @@ final class ViewBenchmark {
             }
             refresh("quiet");
         }
-        h.history.clear();
         h.pushed.clear();
         System.gc();
         System.out.println("heap, with the simulated brokers: "

@@ -44,7 +44,7 @@ final class AgentChannel {
     final FakeControllerService service = new FakeControllerService();
     final FakeMembership membership = new FakeMembership();
     final FakeInspector inspector = new FakeInspector();
-    final EventHistory history = new EventHistory(100, () -> 1);
+    final EventHistory history = service.history;
     final List<CloseReason> cuts = new ArrayList<>();
     final List<StatusCode> answered = new ArrayList<>();
     final List<Boolean> pushes = new ArrayList<>();
@@ -74,7 +74,7 @@ final class AgentChannel {
                         new ControllerMembers("controllers", "controllers", addresses, AgentChannel::leading),
                         membership,
                         inspector,
-                        new OperatorActions(SELF, AgentChannel::leading, history),
+                        new OperatorActions(SELF, service),
                         new ConnectionIds(),
                         connections,
                         access,

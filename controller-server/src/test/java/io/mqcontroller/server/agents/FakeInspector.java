@@ -5,11 +5,11 @@ import io.mqcontroller.controller.api.GroupsOverview;
 import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.controller.reports.ProblemReporter;
 import io.mqcontroller.controller.state.ClusterMetadata;
+import io.mqcontroller.mqctl.config.ConfigChange;
 import io.mqcontroller.proto.controller.OperatorReply;
 import io.mqcontroller.proto.controller.OperatorRequest;
 import io.mqcontroller.proto.controller.QuorumSurvival;
 import io.mqcontroller.server.members.NodeInspector;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +27,7 @@ final class FakeInspector implements NodeInspector {
     boolean drained;
     Optional<OperatorReply> answerOfLeader = Optional.empty();
     Inspection inspection = new Inspection(List.of(), 0, 0, 0, OptionalLong.empty(), OptionalLong.empty());
-    final List<EventHistory.Seen> history = new ArrayList<>();
+    final EventHistory history = new EventHistory(100);
     Optional<StateHash> stateHash = Optional.empty();
     final SortedMap<String, String> levels = new TreeMap<>(Map.of("", "INFO"));
     final SortedMap<String, String> configuration = new TreeMap<>(Map.of("bindAddress", "127.0.0.1"));
@@ -40,7 +40,7 @@ final class FakeInspector implements NodeInspector {
     }
 
     @Override
-    public List<EventHistory.Seen> history() {
+    public EventHistory history() {
         return history;
     }
 

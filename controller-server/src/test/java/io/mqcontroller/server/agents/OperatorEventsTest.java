@@ -5,13 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.Drained;
 import io.mqcontroller.controller.api.Reply;
-import io.mqcontroller.controller.history.EventHistory;
-import io.mqcontroller.controller.history.HistoryEvent;
 import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.proto.controller.CleanGroupRequest;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.DrainRequest;
 import io.mqcontroller.proto.controller.ElectMasterRequest;
+import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.MembershipRequest;
 import io.mqcontroller.proto.controller.NodeDrainRequest;
@@ -26,6 +25,7 @@ import io.mqcontroller.raft.core.Configuration;
 import io.mqcontroller.raft.node.MembershipResult;
 import io.mqcontroller.server.messages.AgentRequests;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -53,9 +53,7 @@ class OperatorEventsTest {
 
     private static List<String> told(AgentChannel channel) {
         return channel.history.all().stream()
-                .map(EventHistory.Seen::event)
-                .map(event ->
-                        event.kind() + " " + event.operation().orElseThrow().what())
+                .map(event -> event.getKind() + " " + event.getWhat())
                 .toList();
     }
 
@@ -77,10 +75,12 @@ class OperatorEventsTest {
                         "OPERATOR_ASKED drain machine 10.0.0.1",
                         "OPERATOR_ASKED remove replicas [2]"),
                 told(tool));
-        HistoryEvent elect = tool.history.all().get(0).event();
-        assertEquals("C/b", elect.group().orElseThrow().toString());
-        assertEquals("embedded", elect.operation().orElseThrow().by());
-        assertEquals(AgentChannel.SELF, elect.operation().orElseThrow().on().orElseThrow());
+        Event elect = tool.history.all().getFirst();
+        assertEquals("b", elect.getGroup().getBrokerName());
+        assertEquals("embedded", elect.getAskedBy());
+        assertEquals(AgentChannel.SELF.value(), elect.getController());
+        assertEquals(Map.of("action", "elect", "replica", "2"), elect.getValuesMap());
+        assertEquals("embedded", tool.service.author, "the leader's decision gets the author too");
     }
 
     private static ClientFrame clean(boolean dryRun) {

@@ -7,10 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.mqcontroller.controller.history.EventCause;
-import io.mqcontroller.controller.history.EventHistory;
-import io.mqcontroller.controller.history.HistoryEvent;
-import io.mqcontroller.controller.state.GroupKey;
-import io.mqcontroller.controller.state.SyncStateSet;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ConfigChangeRequest;
 import io.mqcontroller.proto.controller.ConfigReply;
@@ -18,8 +14,10 @@ import io.mqcontroller.proto.controller.ConfigRequest;
 import io.mqcontroller.proto.controller.DiagnosticsRequest;
 import io.mqcontroller.proto.controller.DiagnosticsText;
 import io.mqcontroller.proto.controller.Event;
+import io.mqcontroller.proto.controller.EventKind;
 import io.mqcontroller.proto.controller.EventsRequest;
 import io.mqcontroller.proto.controller.FailedCheck;
+import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.LogLevelRequest;
 import io.mqcontroller.proto.controller.MemberPart;
 import io.mqcontroller.proto.controller.NodeDrainRequest;
@@ -228,7 +226,7 @@ class OperatorRequestsTest {
     @Test
     void theHistoryIsToldByGroupAndTheNewestOnes() {
         for (int i = 1; i <= 3; i++) {
-            tool.inspector.history.add(new EventHistory.Seen(election(i, "g" + i % 2), 1_000L * i));
+            tool.inspector.history.add(election(i, "g" + i % 2));
         }
         assertEquals(List.of(1L, 2L, 3L), indexes(EventsRequest.newBuilder()));
         assertEquals(List.of(1L, 3L), indexes(EventsRequest.newBuilder().setBrokerName("g1")));
@@ -251,22 +249,14 @@ class OperatorRequestsTest {
                 .getEventsList();
     }
 
-    private static HistoryEvent election(long index, String group) {
-        HistoryEvent.Roles roles = new HistoryEvent.Roles(Optional.empty(), 1, SyncStateSet.EMPTY);
-        return new HistoryEvent(
-                HistoryEvent.Kind.MASTER_CHANGED,
-                index,
-                0,
-                1,
-                Optional.of(new GroupKey("C", group)),
-                roles,
-                roles,
-                EventCause.of(EventCause.Code.MASTER_DEAD),
-                false,
-                Optional.of(new HistoryEvent.Decided(List.of("2, in sync: alive"), OptionalLong.of(120))),
-                Optional.empty(),
-                false,
-                Optional.empty());
+    private static Event election(long index, String group) {
+        return EventCause.MASTER_DEAD
+                .event(EventKind.MASTER_CHANGED)
+                .setIndex(index)
+                .setGroup(GroupName.newBuilder().setCluster("C").setBrokerName(group))
+                .addInputs("2, in sync: alive")
+                .setDurationMs(120)
+                .build();
     }
 
     @Test

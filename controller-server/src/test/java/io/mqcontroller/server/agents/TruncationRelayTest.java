@@ -14,6 +14,7 @@ import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.config.UserRole;
 import io.mqcontroller.controller.history.OperatorActions;
 import io.mqcontroller.proto.controller.ClientFrame;
+import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.OperatorRequest;
 import io.mqcontroller.proto.controller.RelayedTruncationResponse;
@@ -40,9 +41,7 @@ class TruncationRelayTest {
 
     private final AgentChannel agent = AgentChannel.greeted();
     private final TruncationRelay relay = new TruncationRelay(
-            agent.service,
-            agent.connections,
-            new OperatorActions(AgentChannel.SELF, AgentChannel::leading, agent.history));
+            agent.service, agent.connections, new OperatorActions(AgentChannel.SELF, agent.service));
 
     @AfterEach
     void release() {
@@ -119,9 +118,7 @@ class TruncationRelayTest {
         assertEquals(5, logged.list.size(), logged.list::toString);
         assertEquals(
                 List.of("resend truncated messages of replica 1: t"),
-                agent.history.all().stream()
-                        .map(seen -> seen.event().operation().orElseThrow().what())
-                        .toList());
+                agent.history.all().stream().map(Event::getWhat).toList());
     }
 
     @Test

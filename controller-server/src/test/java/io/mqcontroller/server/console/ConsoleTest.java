@@ -248,18 +248,6 @@ class ConsoleTest {
     }
 
     @Test
-    void anElectionIsSentAgainWhenItsWritePauseIsKnown() throws Exception {
-        try (EventStream events = new EventStream(cluster.port(), cursor(state()), "")) {
-            cluster.elect(GROUP, 2);
-            String first = events.next("history").data();
-            cluster.history.writesResumed(GROUP, 2, 2_931);
-            String amended = events.next("amended").data();
-            assertEquals(first.replace(",\"key\"", ",\"writesPausedMs\":2931,\"key\""), amended);
-            assertTrue(state().contains("\"history\":[" + amended + "]"), state());
-        }
-    }
-
-    @Test
     void aRowCountsLostMessagesOnlyIfNoOpenLossIsAnEstimate() throws Exception {
         MessageLoss counted = SampleLosses.counted(MessageLoss.State.OPEN);
         try (EventStream events = new EventStream(cluster.port(), cursor(state()), "")) {

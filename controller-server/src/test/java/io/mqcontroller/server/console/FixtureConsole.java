@@ -29,7 +29,6 @@ import io.mqcontroller.server.http.HealthPage;
 import io.mqcontroller.server.http.HttpServer;
 import io.mqcontroller.server.http.HttpSite;
 import io.mqcontroller.server.messages.BrokersAnswers;
-import io.mqcontroller.server.messages.EventAnswers;
 import io.mqcontroller.server.remoting.FakeControllerService;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,7 +56,7 @@ final class FixtureConsole implements AutoCloseable {
             new HealthCheck("warning", () -> Optional.of("warning-message"), false));
 
     private final FakeControllerService service = new FakeControllerService();
-    private final EventHistory history = new EventHistory(100, () -> 1_700_000_023_023L);
+    private final EventHistory history = new EventHistory(100);
     private final AtomicLong heardMs = new AtomicLong();
     private final Optional<NodeId> leader;
     private final Path inputs;
@@ -90,7 +89,7 @@ final class FixtureConsole implements AutoCloseable {
                 history,
                 CHECKS,
                 service,
-                new OperatorActions(N0, this::status, history));
+                new OperatorActions(N0, service));
         console = Console.start(sources, password, AccessControl.open());
         HttpSite site = HttpSite.of(Map.of("/readyz", new HealthPage(CHECKS))).with(console.site());
         server = HttpServer.start("127.0.0.1", 0, loops, site);
@@ -113,10 +112,7 @@ final class FixtureConsole implements AutoCloseable {
     void advance() {
         stage = stageAfter(stage.state(), "second", "brokers");
         for (String name : List.of("events", "events kinds")) {
-            reply(name)
-                    .getEvents()
-                    .getEventsList()
-                    .forEach(event -> history.add(EventAnswers.read(event).event()));
+            reply(name).getEvents().getEventsList().forEach(history::add);
         }
     }
 

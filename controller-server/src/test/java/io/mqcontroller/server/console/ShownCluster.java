@@ -5,11 +5,10 @@ import io.mqcontroller.controller.api.GroupsOverview;
 import io.mqcontroller.controller.api.GroupsOverview.Life;
 import io.mqcontroller.controller.history.EventCause;
 import io.mqcontroller.controller.history.EventHistory;
-import io.mqcontroller.controller.history.HistoryEvent;
-import io.mqcontroller.controller.history.HistoryEvent.Roles;
 import io.mqcontroller.controller.history.OperatorActions;
 import io.mqcontroller.controller.reports.BrokersReport;
 import io.mqcontroller.controller.reports.ProblemReporter;
+import io.mqcontroller.controller.reports.StateMessages;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ClusterMetadata;
@@ -18,6 +17,8 @@ import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.SyncStateSet;
 import io.mqcontroller.controller.state.Tombstone;
+import io.mqcontroller.proto.controller.Event;
+import io.mqcontroller.proto.controller.EventKind;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.GroupsRequest;
 import io.mqcontroller.raft.core.Configuration;
@@ -34,7 +35,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -48,7 +48,7 @@ final class ShownCluster implements AutoCloseable {
     private static final long TERM = 7;
 
     final FakeControllerService service = new FakeControllerService();
-    final EventHistory history = new EventHistory(2_000, System::currentTimeMillis);
+    final EventHistory history = service.history;
     private final EventLoops loops = EventLoops.start("console-test", 1);
     private final Console console;
     private final HttpServer server;
@@ -76,7 +76,7 @@ final class ShownCluster implements AutoCloseable {
                         history,
                         List.of(),
                         service,
-                        new OperatorActions(SELF, ShownCluster::status, history)),
+                        new OperatorActions(SELF, service)),
                 password,
                 AccessControl.open(),
                 nanos);
@@ -107,8 +107,8 @@ final class ShownCluster implements AutoCloseable {
     }
 
     /** What is told to have happened, the oldest first. */
-    List<HistoryEvent> told() {
-        return history.all().stream().map(EventHistory.Seen::event).toList();
+    List<Event> told() {
+        return history.all();
     }
 
     int port() {
@@ -142,11 +142,11 @@ final class ShownCluster implements AutoCloseable {
 
     /** Another master, under the next epoch, with an event. */
     void elect(GroupKey key, long master) {
-        Roles before;
-        Roles after;
+        BrokerGroup before;
+        BrokerGroup after;
         synchronized (this) {
             BrokerGroup group = metadata.group(key).orElseThrow();
-            before = new Roles(group.master(), group.masterEpoch(), group.syncStateSet());
+            before = group;
             BrokerId elected = new BrokerId(master);
             metadata = metadata.replay(new MetadataRecord.MasterChanged(
                     key,
@@ -156,23 +156,20 @@ final class ShownCluster implements AutoCloseable {
                     ElectionReason.MASTER_DEAD,
                     false));
             group = metadata.group(key).orElseThrow();
-            after = new Roles(group.master(), group.masterEpoch(), group.syncStateSet());
+            after = group;
             index++;
         }
-        history.add(new HistoryEvent(
-                HistoryEvent.Kind.MASTER_CHANGED,
-                index,
-                0,
-                TERM,
-                Optional.of(key),
-                before,
-                after,
-                EventCause.of(ElectionReason.MASTER_DEAD),
-                false,
-                Optional.of(new HistoryEvent.Decided(List.of("2: alive"), OptionalLong.of(12))),
-                Optional.empty(),
-                false,
-                Optional.empty()));
+        history.add(EventCause.MASTER_DEAD
+                .event(EventKind.MASTER_CHANGED)
+                .setIndex(index)
+                .setTerm(TERM)
+                .setGroup(StateMessages.of(key))
+                .setMasterBefore(StateMessages.id(before.master()))
+                .setMaster(master)
+                .setMasterEpoch(after.masterEpoch())
+                .addInputs("2: alive")
+                .setDurationMs(12)
+                .build());
     }
 
     synchronized void replay(MetadataRecord record) {

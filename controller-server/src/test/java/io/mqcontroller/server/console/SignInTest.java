@@ -9,8 +9,8 @@ import io.mqcontroller.controller.api.ControllerService.Drain;
 import io.mqcontroller.controller.api.ControllerService.ElectMaster;
 import io.mqcontroller.controller.api.ControllerService.SwitchOver;
 import io.mqcontroller.controller.api.Reply;
-import io.mqcontroller.controller.history.HistoryEvent;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.server.remoting.FakeControllerService;
 import java.io.IOException;
@@ -174,9 +174,9 @@ class SignInTest {
                 drained.body());
         Drain asked = (Drain) cluster.service.calls.get(0);
         assertEquals("10.0.0.1", asked.machine());
-        HistoryEvent.Operation told = cluster.told().get(0).operation().orElseThrow();
-        assertEquals("drain machine 10.0.0.1", told.what());
-        assertTrue(told.by().startsWith("127.0.0.1:"), told.by());
+        Event told = cluster.told().getFirst();
+        assertEquals("drain machine 10.0.0.1", told.getWhat());
+        assertTrue(told.getAskedBy().startsWith("127.0.0.1:"), told.getAskedBy());
 
         assertEquals(
                 400,

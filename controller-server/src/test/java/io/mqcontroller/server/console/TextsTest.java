@@ -62,7 +62,7 @@ class TextsTest {
     @Test
     void eachCauseOfAnEventIsTranslatedByItsCode() throws IOException {
         table("js/said.js").forEach((language, said) -> {
-            for (EventCause.Code code : EventCause.Code.values()) {
+            for (EventCause code : EventCause.values()) {
                 String cause = "CAUSE_" + code;
                 assertFalse(said.getOrDefault(cause, "").isBlank(), cause + " in " + language);
             }

@@ -10,7 +10,7 @@ import io.mqcontroller.controller.config.ControllerConfig;
 import io.mqcontroller.controller.config.InvalidConfigException;
 import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.controller.history.EventHistory;
-import io.mqcontroller.controller.history.HistoryEvent;
+import io.mqcontroller.controller.reports.StateMessages;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ClusterMetadata;
@@ -19,6 +19,7 @@ import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.Truncation;
 import io.mqcontroller.mqctl.snapshot.ClusterSnapshot;
 import io.mqcontroller.mqctl.store.StoreImage;
+import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.raft.compatibility.GoldenFiles;
 import io.mqcontroller.raft.compatibility.ReleasedFiles;
 import io.mqcontroller.raft.core.Configuration;
@@ -141,33 +142,33 @@ class ReleasedStoresTest {
         List<String> facts = new ArrayList<>();
         for (String id : CONTROLLERS) {
             ControllerConfig config = configOf(directory, id);
-            EventHistory history = new EventHistory(100, () -> 0);
+            EventHistory history = new EventHistory(100);
             try (SelfRepairingLogStore store = open(config)) {
-                HistoryFile.open(config.store(), () -> store.knownStores().ownNumber(), history)
-                        .close();
+                HistoryFile.read(config.store(), store.knownStores().ownNumber(), history);
             }
             assertFalse(history.all().isEmpty(), id);
             history.all()
-                    .forEach(seen ->
-                            facts.add(id + " " + Instant.ofEpochMilli(seen.atWallMs()) + " " + describe(seen.event())));
+                    .forEach(event ->
+                            facts.add(id + " " + Instant.ofEpochMilli(event.getAtWallMs()) + " " + describe(event)));
         }
         GoldenFiles.assertStored("history-of-" + release, facts);
     }
 
-    private static String describe(HistoryEvent event) {
+    private static String describe(Event event) {
         return line(
-                event.index(),
-                event.kind().name(),
-                event.cause().code().name(),
-                event.group().map(Object::toString).orElse("-"),
+                event.getIndex(),
+                event.getKind().name(),
+                event.getCauseCode(),
+                event.hasGroup() ? StateMessages.keyOf(event.getGroup()).toString() : "-",
                 "master",
-                event.after().master().map(BrokerId::value).orElse(null),
+                event.getMaster() == 0 ? null : event.getMaster(),
                 "epoch",
-                event.after().masterEpoch(),
+                event.getMasterEpoch(),
                 "set",
-                ids(event.after().syncStateSet().members()),
+                ids(new TreeSet<>(
+                        event.getSyncStateSetList().stream().map(BrokerId::new).toList())),
                 "epoch",
-                event.after().syncStateSet().epoch());
+                event.getSyncStateSetEpoch());
     }
 
     private static ControllerConfig configOf(Path directory, String id) throws InvalidConfigException {

@@ -9,6 +9,11 @@ import io.mqcontroller.controller.api.LeaseAnswer;
 import io.mqcontroller.controller.api.LogOrder;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.api.RoleView;
+import io.mqcontroller.controller.decide.AlterSyncStateSet;
+import io.mqcontroller.controller.decide.ApplyBrokerId;
+import io.mqcontroller.controller.decide.CleanBrokers;
+import io.mqcontroller.controller.decide.ElectMaster;
+import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.controller.reports.StateMessages;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerGroup;
@@ -18,6 +23,7 @@ import io.mqcontroller.controller.state.LogMark;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.controller.state.SyncStateSet;
+import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.ReplicaStatus;
@@ -40,6 +46,12 @@ public final class FakeControllerService implements ControllerService {
     public final List<Object> calls = new CopyOnWriteArrayList<>();
     public final List<ConnectionId> closed = new CopyOnWriteArrayList<>();
     public final List<ConnectionId> givenUp = new CopyOnWriteArrayList<>();
+
+    /** The events that it was told. */
+    public final EventHistory history = new EventHistory(2_000);
+
+    /** Of the last request that an operator made. */
+    public volatile String author = "";
 
     /** When set, every call gets this stage instead. */
     public volatile CompletionStage<?> next;
@@ -91,6 +103,17 @@ public final class FakeControllerService implements ControllerService {
                 .setMaster(1)
                 .addReplicas(ReplicaStatus.newBuilder().setBrokerId(1).setAlive(true))
                 .build();
+    }
+
+    @Override
+    public ControllerService askedBy(String by) {
+        author = by;
+        return this;
+    }
+
+    @Override
+    public void tell(Event event) {
+        history.add(event);
     }
 
     @Override

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.mqcontroller.controller.api.ConfigurationAccess;
 import io.mqcontroller.controller.api.ConnectionIds;
 import io.mqcontroller.controller.api.Reply;
-import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.controller.history.OperatorActions;
 import io.mqcontroller.raft.core.RoleName;
 import io.mqcontroller.raft.transport.EventLoops;
@@ -49,10 +48,7 @@ class RemotingProtocolTest {
                 TestConnection.members(TestConnection.status(RoleName.LEADER, true, TestConnection.N0)),
                 new NoConfiguration(),
                 Runnable::run,
-                new OperatorActions(
-                        TestConnection.N0,
-                        () -> TestConnection.status(RoleName.LEADER, true, TestConnection.N0),
-                        new EventHistory(1, () -> 1)),
+                new OperatorActions(TestConnection.N0, service),
                 new ConnectionIds(),
                 AccessControl.open(),
                 new BrokerRoutes(),

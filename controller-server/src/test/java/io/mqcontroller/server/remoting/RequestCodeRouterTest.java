@@ -14,10 +14,10 @@ import io.mqcontroller.controller.api.ControllerService.Elected;
 import io.mqcontroller.controller.api.ControllerService.Heartbeat;
 import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.api.Reply;
-import io.mqcontroller.controller.history.HistoryEvent;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Refusal;
+import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.raft.core.Configuration;
 import io.mqcontroller.raft.core.ConfiguredMember;
 import io.mqcontroller.raft.core.NodeId;
@@ -146,9 +146,9 @@ class RequestCodeRouterTest {
 
         connection.call(elect("2", "true"));
 
-        HistoryEvent told = connection.history.all().get(0).event();
-        assertEquals("elect 2", told.operation().orElseThrow().what());
-        assertEquals("embedded", told.operation().orElseThrow().by());
+        Event told = connection.history.all().getFirst();
+        assertEquals("elect 2", told.getWhat());
+        assertEquals("embedded", told.getAskedBy());
     }
 
     @Test

@@ -29,7 +29,7 @@ final class TestConnection {
 
     final FakeControllerService service = new FakeControllerService();
     final Map<String, String> configuration = new TreeMap<>(Map.of("enableElectUncleanMaster", "false"));
-    final EventHistory history = new EventHistory(100, () -> 1);
+    final EventHistory history = service.history;
     final List<CloseReason> cuts = new ArrayList<>();
     final List<Integer> responseCodes = new ArrayList<>();
     final EmbeddedChannel channel;
@@ -65,7 +65,7 @@ final class TestConnection {
                         members(status(RoleName.LEADER, true, N0)),
                         access(),
                         Runnable::run,
-                        new OperatorActions(N0, () -> status(RoleName.LEADER, true, N0), history),
+                        new OperatorActions(N0, service),
                         new ConnectionIds(),
                         access,
                         new BrokerRoutes(),

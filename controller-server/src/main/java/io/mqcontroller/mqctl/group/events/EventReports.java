@@ -1,5 +1,6 @@
 package io.mqcontroller.mqctl.group.events;
 
+import io.mqcontroller.controller.history.EventCause;
 import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Cell.Tone;
@@ -116,7 +117,11 @@ public final class EventReports {
     }
 
     private static Tone toneOf(Event event) {
-        return event.getUnclean() || event.getKind() == EventKind.MESSAGES_LOST ? Tone.BAD : Tone.NONE;
+        boolean loses = event.getUnclean()
+                || event.getLoss().getBytes() > 0
+                || event.getKind() == EventKind.MESSAGES_LOST
+                || event.getKind() == EventKind.MESSAGES_DELETED;
+        return loses ? Tone.BAD : Tone.NONE;
     }
 
     private static boolean isTimed(Event event) {
@@ -141,6 +146,10 @@ public final class EventReports {
     }
 
     private static String causeOf(Event event) {
+        // The released causes stay as they are, because scripts compare this column.
+        if (EventCause.OBSERVED.name().equals(event.getCauseCode()) && event.hasObserved()) {
+            return event.getObserved().getText();
+        }
         return event.getAskedBy().isEmpty() ? event.getCause() : event.getCause() + " at " + event.getAskedBy();
     }
 
@@ -175,6 +184,13 @@ public final class EventReports {
                     ELECTIONS_PAUSED,
                     ELECTIONS_RESUMED,
                     PHASE_CHANGED,
+                    REPLICA_DOWN,
+                    REPLICA_UP,
+                    REPLICA_UNFIT,
+                    REPLICA_FIT,
+                    CONTROLLER_DOWN,
+                    CONTROLLER_UP,
+                    MESSAGES_DELETED,
                     UNRECOGNIZED -> event.getWhat();
             case CONFIG_CHANGED ->
                 event.getController() + ": " + event.getKey() + " " + event.getValueBefore() + " -> "

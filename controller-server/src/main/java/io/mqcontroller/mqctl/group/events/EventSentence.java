@@ -1,5 +1,7 @@
 package io.mqcontroller.mqctl.group.events;
 
+import io.mqcontroller.controller.history.ReplicaEvents;
+import io.mqcontroller.controller.state.Observed;
 import io.mqcontroller.mqctl.group.ReplicaNames;
 import io.mqcontroller.proto.controller.Event;
 import java.util.ArrayList;
@@ -12,9 +14,6 @@ import org.jspecify.annotations.NullMarked;
 /** Words an event as a sentence for people, which names replicas by their addresses. */
 @NullMarked
 final class EventSentence {
-    /** For example {@code admin (certificate) 10.0.0.9:33566}, or only the address. */
-    private static final Pattern CALLER = Pattern.compile("(?:(.+) \\([a-z]+\\) )?(.+):[0-9]+");
-
     /** An input of an election begins with the replica's id. */
     private static final Pattern INPUT = Pattern.compile("^([0-9]{1,18})\\b");
 
@@ -30,11 +29,14 @@ final class EventSentence {
         String what = event.getWhat();
         String controller = "controller " + event.getController();
         return switch (event.getKind()) {
-            case MASTER_CHANGED -> masterChange() + (event.getUnclean() ? "; UNCLEAN: messages may be lost" : "");
+            case MASTER_CHANGED -> masterChange() + loss();
             case LEADER_CHANGED -> "controller " + event.getLeader() + " is the leader in term " + event.getTerm();
-            case SYNC_STATE_SET_CHANGED -> withCause(setChange());
+            case SYNC_STATE_SET_CHANGED ->
+                event.hasObserved() && event.getAskedBy().isEmpty()
+                        ? withObservation(setChange())
+                        : withCause(setChange());
             case REPLICAS_REMOVED -> withCause("replicas were removed");
-            case GROUP_REMOVED -> "an operator removed the group";
+            case GROUP_REMOVED -> "an operator" + caller() + " removed the group";
             case REPLICA_DRAINED -> withCause(drained() + " drained");
             case REPLICA_UNDRAINED -> withCause(drained() + " undrained");
             case MEMBERS_CHANGED -> "the controllers changed: " + what;
@@ -51,6 +53,14 @@ final class EventSentence {
             case CONTROLLER_UNDRAINED -> withCause(controller + " was undrained");
             // A request is recorded with its response, so it follows the changes that it caused.
             case OPERATOR_ASKED -> withCause(controller + " served a request: " + what);
+            case REPLICA_DOWN, REPLICA_UP, REPLICA_UNFIT, REPLICA_FIT ->
+                event.hasGroup()
+                        ? withObservation(names.of(event.getBrokerId()) + " " + ReplicaEvents.verbOf(event.getKind()))
+                        : what;
+            case CONTROLLER_DOWN -> withObservation(controller + " went down");
+            case CONTROLLER_UP -> controller + " returned";
+            case MESSAGES_DELETED ->
+                event.hasGroup() ? "unconsumed messages were deleted" + onReplica() + ": " + what : what;
             case EVENT_KIND_UNSPECIFIED, UNRECOGNIZED -> withCause(what);
         };
     }
@@ -69,17 +79,42 @@ final class EventSentence {
             return withCause(result);
         }
         String old = names.of(event.getMasterBefore());
+        String observed = event.getObserved().getCode();
+        String author = event.getAskedBy().isEmpty() ? "" : " (operator" + caller() + ")";
+        if (Observed.isFailure(observed)) {
+            return withObservation(old + " failed") + "; " + result + author;
+        } else if (observed.equals(Observed.STOPPED.name())) {
+            return old + " stopped gracefully; " + result + author;
+        }
         // The texts are as stable as the codes, which events in the history of an earlier release lack.
         return switch (event.getCause()) {
-            case "master dead" -> old + " failed; " + result;
-            case "master restarted" -> old + " restarted; " + result;
-            case "master lost its role" -> old + " lost its role; " + result;
-            case "master removed" -> old + " was removed; " + result;
-            case "master resigned" -> old + " resigned; " + result;
-            case "master unfit" -> old + " became unfit; " + result;
+            case "master dead" -> withObservation(old + " failed") + "; " + result + author;
+            case "master restarted" -> old + " restarted; " + result + author;
+            case "master lost its role" -> old + " lost its role; " + result + author;
+            case "master removed" -> old + " was removed; " + result + author;
+            case "master resigned" ->
+                (observed.equals(Observed.RESIGNED.name()) ? old + " resigned" : withObservation(old + " resigned"))
+                        + "; " + result + author;
+            case "master unfit" -> withObservation(old + " became unfit") + "; " + result + author;
             default ->
-                withCause(event.getMaster() == event.getMasterBefore() ? result : old + " was replaced; " + result);
+                withCause(
+                        event.getMaster() == event.getMasterBefore()
+                                ? result
+                                : withObservation(old + " was replaced") + "; " + result);
         };
+    }
+
+    private String loss() {
+        if (event.hasLoss()) {
+            return (event.getUnclean() ? "; UNCLEAN, " : "; ") + event.getLoss().getText();
+        }
+        return event.getUnclean() ? "; UNCLEAN: messages may be lost" : "";
+    }
+
+    /** That an operator asked is said with the author. */
+    private String withObservation(String sentence) {
+        boolean says = event.hasObserved() && !event.getObserved().getCode().equals(Observed.OPERATOR.name());
+        return says ? sentence + " (" + event.getObserved().getText() + ")" : sentence;
     }
 
     private String setChange() {
@@ -100,7 +135,8 @@ final class EventSentence {
     }
 
     private String drained() {
-        return event.getBrokerId() == 0 ? event.getWhat() + " were" : names.of(event.getBrokerId()) + " was";
+        String machine = event.getMachine().isEmpty() ? "" : " on " + event.getMachine();
+        return event.getBrokerId() == 0 ? event.getWhat() + machine + " were" : names.of(event.getBrokerId()) + " was";
     }
 
     private String onReplica() {
@@ -114,10 +150,9 @@ final class EventSentence {
 
     /** Leaves out the client's port and how it authenticated. */
     private String caller() {
-        Matcher caller = CALLER.matcher(event.getAskedBy());
-        if (!caller.matches()) {
+        if (event.getSourceHost().isEmpty()) {
             return event.getAskedBy().isEmpty() ? "" : " at " + event.getAskedBy();
         }
-        return (caller.group(1) == null ? "" : " " + caller.group(1)) + " from " + caller.group(2);
+        return (event.getUser().isEmpty() ? "" : " " + event.getUser()) + " from " + event.getSourceHost();
     }
 }

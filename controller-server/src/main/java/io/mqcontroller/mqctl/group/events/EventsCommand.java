@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Shows the history of elections, SyncStateSet changes, losses and operator actions, with their cause and"
                     + " duration.",
-            "Each controller keeps its newest events across restarts; this command merges them."
+            "All controllers keep the same events, so this also works without a leader."
         })
 public final class EventsCommand extends SessionCommand {
     private static final int DEFAULT_LIMIT = 50;

@@ -54,16 +54,6 @@ class DoctorCommandTest {
     }
 
     @Test
-    void aSubjectHasOneVerdict() {
-        addReplica(2, ConnectedClients.newBuilder().setTlsRequired(true));
-        ctl.expect(1, "doctor", "warn   TLS: ", "FAIL   controllers: ");
-        List<String> passed =
-                ctl.output().lines().filter(line -> line.startsWith("ok ")).toList();
-        assertFalse(passed.isEmpty());
-        assertFalse(passed.stream().anyMatch(line -> line.matches("[^:]*(TLS|controllers)[,:].*")), ctl.output());
-    }
-
-    @Test
     void whatCannotBeReadIsAWarning() {
         ctl.expect(
                 1,
@@ -90,7 +80,7 @@ class DoctorCommandTest {
 
         ctl.expect(
                 1,
-                "doctor --all",
+                "doctor",
                 "warn   TLS: unknown for the brokers' client ports at 127.0.0.1:10911",
                 "ok     TLS: required by the brokers' client ports at 127.0.0.2:10911",
                 "warn   TLS: the brokers' client ports at 127.0.0.3:10911 accept plaintext",
@@ -112,7 +102,7 @@ class DoctorCommandTest {
 
         ctl.expect(
                 1,
-                "doctor --all",
+                "doctor",
                 "ok     TLS: replication to b3:1 is encrypted, which replicationTls = enforcing would require",
                 "warn   TLS: replication is not encrypted to b4:1, older:1",
                 "warn   TLS: b4:1 cannot encrypt replication: its certificate has expired");

@@ -74,9 +74,11 @@ public final class Doctor {
         findings.addAll(security(controllers, answering, ids));
         certificates.addOperator(session);
         findings.addAll(certificates.findings(Instant.now(), brief));
+        List<Finding> shown = brief ? Finding.withOneVerdictEach(findings) : findings;
+        // Each of these is the verdict for another kind of port.
         configurations.forEach(tls::addController);
-        findings.addAll(tls.findings());
-        return brief ? Finding.withOneVerdictEach(findings) : findings;
+        shown.addAll(tls.findings());
+        return shown;
     }
 
     /** A check that could not run must not look like one that has passed. */

@@ -83,4 +83,14 @@ class DiagnosisTest {
             assertTrue(toDo.contains(part), () -> part + " is not in:\n" + toDo);
         }
     }
+
+    @Test
+    void aSubjectWithAProblemIsNotAmongThoseThatPassed() {
+        Node down = new Node(new Endpoint("10.0.0.3", 9877), "n2", Optional.empty(), "nothing listens there");
+        Diagnosis diagnosis = new Diagnosis(new ClusterStatus(List.of(there(node(0)), there(node(1)), down)), Map.of());
+
+        assertEquals(
+                List.of("controllers", "leader, versions, clocks, disk, files"),
+                diagnosis.summary().stream().map(Finding::what).toList());
+    }
 }

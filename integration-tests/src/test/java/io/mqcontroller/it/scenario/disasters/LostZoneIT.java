@@ -123,6 +123,9 @@ class LostZoneIT {
                         60,
                         () -> cluster.mqctl(
                                 "group", "describe", cluster.servers().groupName()),
-                        text -> text.contains("survives a lost zone: yes"));
+                        text -> text.lines()
+                                        .filter(line -> line.startsWith("keeps ") && line.endsWith("a lost zone: yes"))
+                                        .count()
+                                == 2);
     }
 }

@@ -64,7 +64,10 @@ class MqctlIT {
         Result status = mqctl.throughLauncher().run("status");
         assertEquals(0, status.exitCode(), status::toString);
         assertEquals("", status.errors());
-        assertTrue(status.output().startsWith("No group has registered yet\n\nID "), status::toString);
+        assertTrue(
+                status.output()
+                        .matches("(?s)No group is known to serve clients: no broker has registered[^\\n]*\n\nID .*"),
+                status::toString);
         assertEquals(6, status.output().lines().count(), status::toString);
         for (ControllerNode node : controllers.nodes()) {
             assertTrue(
@@ -75,6 +78,8 @@ class MqctlIT {
                                     && line.endsWith(" ok")),
                     status::toString);
         }
+        assertEquals(1, mqctl.run("health").exitCode());
+        assertTrue(mqctl.run("doctor", "--all").output().matches("(?s).*p99 fsync latency.*open file limit is \\d+.*"));
         Result json = mqctl.run("-o", "json", "status");
         assertTrue(json.output().startsWith("{\n  \"schemaVersion\" : 1,"), json::toString);
     }

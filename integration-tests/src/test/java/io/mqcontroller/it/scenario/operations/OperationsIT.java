@@ -128,7 +128,9 @@ class OperationsIT {
             assertTrue(doctor.output().contains(warning), doctor::toString);
         }
         assertFalse(doctor.output().contains("drained"), doctor::toString);
-        expect("group describe " + GROUP, "survives a crash: no");
+        Result described = run("group describe " + GROUP);
+        assertTrue(
+                described.output().matches("(?s).*keeps its messages after a crash[^:]*: no.*"), described::toString);
     }
 
     @Test

@@ -61,8 +61,9 @@ class RequiredTlsIT {
                 call(plain);
                 awaitDoctor(
                         cluster,
-                        "clients: 1 connection without TLS, for example from 127.0.0.1",
-                        "can prolong a failover, for example from 127.0.0.1 (Java 5.5.1)");
+                        "without TLS: 1 connection, for example from 127.0.0.1",
+                        "can prolong a failover: ",
+                        ", for example from 127.0.0.1 (Java 5.5.1)");
 
                 // The producer keeps its route, so the companion must carry its TLS.
                 servers.master().process().kill();

@@ -10,14 +10,14 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Holds the part of an agent's newest heartbeat that stays equal while nothing happens to its broker, however busy that is.
  *
- * @param writableEpoch the masterEpoch under which its broker accepts writes, or -1
+ * @param acceptsWrites whether its broker accepts writes under the recorded masterEpoch
  * @param durability empty if it does not report its settings
  * @param hasFindings whether one of its measurements or checks has found something, or its clock differs
  */
 @NullMarked
 public record AgentCondition(
         AgentRole role,
-        int writableEpoch,
+        boolean acceptsWrites,
         boolean handsOver,
         Optional<Unfitness> unfit,
         Optional<DurabilitySettings> durability,
@@ -29,5 +29,4 @@ public record AgentCondition(
         boolean clientsWithFailoverBug,
         CompanionState companion,
         String brokerVersion,
-        String brokerVersionWarning,
-        long certificateExpiryMs) {}
+        String brokerVersionWarning) {}

@@ -157,7 +157,7 @@ public final class AgentStatuses {
         return said == null ? 0 : said.leaseRemainingMs;
     }
 
-    public Optional<AgentCondition> conditionOf(ReplicaKey key) {
+    public Optional<AgentCondition> conditionOf(ReplicaKey key, int masterEpoch) {
         Said said = agents.get(key);
         if (said == null) {
             return Optional.empty();
@@ -166,7 +166,7 @@ public final class AgentStatuses {
         ConnectedClients clients = status.getHealth().getClients();
         return Optional.of(new AgentCondition(
                 said.role,
-                said.writableEpoch,
+                said.writableEpoch == masterEpoch,
                 said.knowsHandOver,
                 said.unfit,
                 status.hasDurability() ? Optional.of(status.getDurability()) : Optional.empty(),
@@ -178,8 +178,7 @@ public final class AgentStatuses {
                 clients.getWithFailoverBug().getCount() > 0,
                 status.getCompanion(),
                 status.getBrokerVersion(),
-                status.getBrokerVersionWarning(),
-                status.getCertificateExpiryMs()));
+                status.getBrokerVersionWarning()));
     }
 
     public Optional<AgentRole> roleOf(ReplicaKey key) {

@@ -219,9 +219,9 @@ public final class GroupDetails {
         Optional<Judged> last = view.lastOf(group.key());
         // A list saves time with the statuses that are still valid. Tools act on a single group, so that is always
         // judged again.
-        Judged judged = last.filter(
-                        known -> query.brokerName().isEmpty() && known.inputs().equals(inputs))
-                .orElseGet(() -> builder.build(inputs, last));
+        Judged judged = query.brokerName().isEmpty()
+                ? last.filter(known -> known.inputs().equals(inputs)).orElseGet(() -> builder.build(inputs, last))
+                : builder.buildAnew(inputs, last);
         GroupAssessment assessment = assessor.assess(group);
         Explanation trouble = whyNoMaster(group, assessment.live());
         GroupStatus.Builder message = judged.status().toBuilder()

@@ -26,6 +26,7 @@ import org.jspecify.annotations.NullMarked;
  * {@code PeriodicStatusTest} finds a missing one.
  *
  * @param replicas in the order of their ids
+ * @param particulars likewise; none are known on a follower
  * @param logs the replicas' reports without their ages, only while their offsets decide which replica can be elected
  * @param checks the results of the rules that compare the agents' counters, only while an agent has a finding
  */
@@ -38,14 +39,18 @@ record GroupInputs(
         Flapping flapping,
         Optional<BrokerId> switchingTo,
         List<OfReplica> replicas,
+        List<Particulars> particulars,
         Optional<LivenessView> logs,
         Optional<Checks> checks) {
 
-    OfReplica of(BrokerId id) {
-        return replicas.stream()
-                .filter(replica -> replica.id().equals(id))
-                .findFirst()
-                .orElseThrow();
+    int indexOf(BrokerId id) {
+        return group.replicas().headMap(id).size();
+    }
+
+    /** The same inputs with an equal list, which other groups share. */
+    GroupInputs sharing(List<OfReplica> equal) {
+        return new GroupInputs(
+                cluster, group, pause, lifecycle, flapping, switchingTo, equal, particulars, logs, checks);
     }
 
     /**
@@ -65,7 +70,6 @@ record GroupInputs(
      *
      * @param starting whether it is down, but loading its store
      * @param heard whether this leader has ever had a heartbeat of it
-     * @param source the IP address from which it connects, or ""
      * @param epochIsAhead whether its log has a newer epoch than the recorded one
      * @param drainIsOld whether it has been drained for longer than maintenance takes
      * @param copies the addresses of rejected brokers with its identity
@@ -75,7 +79,6 @@ record GroupInputs(
             ReplicaState state,
             boolean starting,
             boolean heard,
-            String source,
             Fitness fitness,
             boolean epochIsAhead,
             boolean lacksBacklog,
@@ -88,6 +91,15 @@ record GroupInputs(
         boolean isAlive() {
             return state != ReplicaState.DEAD && state != ReplicaState.UNKNOWN;
         }
+    }
+
+    /**
+     * Holds the soft state of a replica that differs between groups even if they have the same {@link GroupShape}.
+     *
+     * @param source the IP address from which it connects, or ""
+     */
+    record Particulars(String source, long certificateExpiryMs) {
+        static final Particulars UNKNOWN = new Particulars("", 0);
     }
 
     /** Says how a slave replicates, by its master's agent. */

@@ -17,6 +17,7 @@ import io.mqcontroller.controller.mastership.SwitchOvers;
 import io.mqcontroller.controller.replication.DecisionLog;
 import io.mqcontroller.controller.reports.GroupInputs.Link;
 import io.mqcontroller.controller.reports.GroupInputs.OfReplica;
+import io.mqcontroller.controller.reports.GroupInputs.Particulars;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ClusterMetadata;
@@ -25,10 +26,12 @@ import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.controller.state.ReplicaReport;
 import io.mqcontroller.controller.state.ReplicaState;
+import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.SlaveStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,11 +111,21 @@ public final class GroupReader {
         if (!cluster.leading()) {
             List<OfReplica> unknown =
                     group.replicas().keySet().stream().map(GroupReader::unknown).toList();
-            return new Reading(inputs(group, state, unknown, Optional.empty(), Optional.empty()), List.of(), 0);
+            return new Reading(
+                    inputs(
+                            group,
+                            state,
+                            unknown,
+                            Collections.nCopies(unknown.size(), Particulars.UNKNOWN),
+                            Optional.empty(),
+                            Optional.empty()),
+                    List.of(),
+                    0);
         }
         LivenessView live = liveness.view(group.key(), clock.nowMs());
         boolean masterAlive = live.isMasterAlive(group);
         List<OfReplica> replicas = new ArrayList<>(group.replicas().size());
+        List<Particulars> particulars = new ArrayList<>(group.replicas().size());
         List<ReplicaCounters> counters = new ArrayList<>(group.replicas().size());
         long longestSilenceMs = 0;
         boolean offsetsDecide = !masterAlive || group.promotion().isPresent();
@@ -125,7 +138,9 @@ public final class GroupReader {
                     : SlaveLag.UNKNOWN;
             OfReplica inputs = read(group, replica, key, live, lag);
             replicas.add(inputs);
-            counters.add(ReplicaCounters.of(lag, agents.withoutLease(key)));
+            AgentStatus status = agents.withoutLease(key);
+            particulars.add(new Particulars(liveness.sourceOf(key), status.getCertificateExpiryMs()));
+            counters.add(ReplicaCounters.of(lag, status));
             if (inputs.isAlive()) {
                 longestSilenceMs =
                         Math.max(longestSilenceMs, live.of(replica.id()).silentMs());
@@ -138,6 +153,7 @@ public final class GroupReader {
                         group,
                         state,
                         replicas,
+                        particulars,
                         offsetsDecide ? Optional.of(withoutAges(live)) : Optional.empty(),
                         hasFindings ? Optional.of(checks(group)) : Optional.empty()),
                 List.copyOf(counters),
@@ -148,6 +164,7 @@ public final class GroupReader {
             BrokerGroup group,
             ClusterMetadata state,
             List<OfReplica> replicas,
+            List<Particulars> particulars,
             Optional<LivenessView> logs,
             Optional<GroupInputs.Checks> checks) {
         return new GroupInputs(
@@ -159,6 +176,7 @@ public final class GroupReader {
                 cluster.leading() ? elections.flappingOf(group.key()) : Flapping.NONE,
                 switchOvers.targetOf(group.key()),
                 List.copyOf(replicas),
+                List.copyOf(particulars),
                 logs,
                 checks);
     }
@@ -169,7 +187,6 @@ public final class GroupReader {
                 ReplicaState.UNKNOWN,
                 false,
                 false,
-                "",
                 Fitness.FIT,
                 false,
                 false,
@@ -195,7 +212,6 @@ public final class GroupReader {
                                 .at(group.key(), replica.address(), report.silentMs(), clock.nowMs())
                                 .isPresent(),
                 report.silentMs() >= 0,
-                liveness.sourceOf(key),
                 report.fitness(),
                 report.epoch() > group.masterEpoch(),
                 lacksBacklog,
@@ -209,7 +225,7 @@ public final class GroupReader {
                         .orElse(Link.NONE),
                 lag.rounded(),
                 copies.isEmpty() ? List.of() : copies.getOrDefault(key, List.of()),
-                agents.conditionOf(key));
+                agents.conditionOf(key, group.masterEpoch()));
     }
 
     private static Link linkOf(SlaveStatus slave) {

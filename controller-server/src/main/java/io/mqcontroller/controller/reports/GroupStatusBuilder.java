@@ -12,6 +12,7 @@ import io.mqcontroller.controller.liveness.Interner;
 import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.mastership.GroupAssessor;
 import io.mqcontroller.controller.reports.GroupInputs.OfReplica;
+import io.mqcontroller.controller.reports.GroupInputs.Particulars;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Fitness;
@@ -30,13 +31,15 @@ import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.Risk;
 import io.mqcontroller.proto.controller.UnfitCode;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the {@link GroupStatus} of a group: its facts, and every judgement that tools, metrics and the console show.
@@ -58,6 +61,9 @@ public final class GroupStatusBuilder {
     private final Interner<RiskRules.Found, Risk> risks = new Interner<>(SHARED_MESSAGES, RiskRules.Found::message);
     private final Interner<SlaveLag, io.mqcontroller.proto.controller.SlaveLag> lags =
             new Interner<>(SHARED_MESSAGES, StateMessages::of);
+    private final Map<GroupShape, Judgement> byShape = new HashMap<>();
+    private GroupInputs.@Nullable Cluster clusterOfShapes;
+    private long judgements;
 
     /**
      * Holds a status, which is valid for as long as the group's inputs stay equal to these.
@@ -80,17 +86,50 @@ public final class GroupStatusBuilder {
     }
 
     /**
+     * Holds the result of the rules.
+     *
+     * @param verdicts a status that has no recorded facts yet, and the machines of the group that was judged
+     */
+    private record Judgement(List<OfReplica> replicas, List<Finding> findings, GroupStatus verdicts) {}
+
+    /** How often the rules have run, which is the expensive part of building a status. */
+    long judgements() {
+        return judgements;
+    }
+
+    /**
+     * Builds a status with the judgement of any group that has had the same shape.
+     *
      * @param inputs read in this turn
      * @param before the group's last result. Its status is returned again if the new one is equal.
      */
     Judged build(GroupInputs inputs, Optional<Judged> before) {
-        BrokerGroup group = inputs.group();
-        GroupAssessment assessment = assessor.assess(group);
-        GroupStatus.Builder status = recorded(inputs);
-        List<Finding> findings =
-                assessment.problems(id -> !inputs.of(id).copies().isEmpty());
+        if (!inputs.cluster().equals(clusterOfShapes) || byShape.size() >= SHARED_MESSAGES) {
+            byShape.clear();
+            clusterOfShapes = inputs.cluster();
+        }
+        List<String> machines = GroupShape.machinesOf(inputs.group());
+        Judgement judgement = GroupShape.of(inputs, machines)
+                .map(shape -> byShape.computeIfAbsent(shape, _ -> judge(inputs)))
+                .orElseGet(() -> judge(inputs));
+        return build(inputs.sharing(judgement.replicas()), judgement, machines, before);
+    }
+
+    /** Builds the same status, but runs the rules in any case. */
+    Judged buildAnew(GroupInputs inputs, Optional<Judged> before) {
+        return build(inputs, judge(inputs), GroupShape.machinesOf(inputs.group()), before);
+    }
+
+    private Judgement judge(GroupInputs inputs) {
+        judgements++;
+        GroupAssessment assessment = assessor.assess(inputs.group());
+        List<Finding> findings = assessment.problems(
+                id -> !inputs.replicas().get(inputs.indexOf(id)).copies().isEmpty());
+        GroupStatus.Builder status = GroupStatus.newBuilder();
         for (OfReplica replica : inputs.replicas()) {
-            ReplicaStatus.Builder message = recorded(group, replica);
+            ReplicaStatus.Builder message = ReplicaStatus.newBuilder()
+                    .setBrokerId(replica.id().value())
+                    .setState(replica.state().name());
             status.addReplicas(inputs.cluster().leading() ? judge(message, replica, assessment) : message);
         }
         if (inputs.cluster().leading()) {
@@ -100,8 +139,27 @@ public final class GroupStatusBuilder {
             survival(status, inputs, assessment);
             RiskRules.of(inputs, status.getSurvivesList()).forEach(risk -> status.addRisks(risks.intern(risk)));
         }
+        return new Judgement(inputs.replicas(), findings, status.build());
+    }
+
+    private Judged build(GroupInputs inputs, Judgement judgement, List<String> machines, Optional<Judged> before) {
+        GroupStatus.Builder status = judgement.verdicts().toBuilder();
+        addRecorded(status, inputs);
+        int index = 0;
+        for (Replica replica : inputs.group().replicas().values()) {
+            status.setReplicas(
+                    index,
+                    withFacts(
+                            status.getReplicas(index),
+                            replica,
+                            inputs.particulars().get(index)));
+            index++;
+        }
+        for (int i = 0; i < Math.min(machines.size(), status.getPlacesCount()); i++) {
+            status.setPlaces(i, status.getPlaces(i).toBuilder().setMachine(machines.get(i)));
+        }
         List<Dated> problems =
-                date(inputs, findings, before.map(Judged::problems).orElse(List.of()));
+                date(inputs, judgement.findings(), before.map(Judged::problems).orElse(List.of()));
         worst(inputs, problems, _ -> true).map(this::brief).ifPresent(status::setProblem);
         worst(inputs, problems, Reason::isOfReplicas).map(this::brief).ifPresent(status::setReplicaProblem);
         GroupStatus built = status.setState(GroupStates.stateOf(status).code())
@@ -111,10 +169,9 @@ public final class GroupStatusBuilder {
                 inputs, before.map(Judged::status).filter(built::equals).orElse(built), problems);
     }
 
-    private GroupStatus.Builder recorded(GroupInputs inputs) {
+    private void addRecorded(GroupStatus.Builder status, GroupInputs inputs) {
         BrokerGroup group = inputs.group();
-        GroupStatus.Builder status = GroupStatus.newBuilder()
-                .setGroup(StateMessages.of(group.key()))
+        status.setGroup(StateMessages.of(group.key()))
                 .setMaster(id(group.master()))
                 .setMasterEpoch(group.masterEpoch())
                 .addAllSyncStateSet(ids(group.syncStateSet().members()))
@@ -129,18 +186,15 @@ public final class GroupStatusBuilder {
         if (inputs.lifecycle().phase() != Lifecycle.Phase.SERVING) {
             status.setLifecycle(StateMessages.of(group.key(), inputs.lifecycle()));
         }
-        return status;
     }
 
-    private static ReplicaStatus.Builder recorded(BrokerGroup group, OfReplica inputs) {
-        Replica replica = Objects.requireNonNull(group.replicas().get(inputs.id()));
-        return ReplicaStatus.newBuilder()
-                .setBrokerId(replica.id().value())
+    private static ReplicaStatus.Builder withFacts(ReplicaStatus judged, Replica replica, Particulars particulars) {
+        return judged.toBuilder()
                 .setAddress(replica.address())
                 .setAgent(replica.agent())
                 .setDrained(replica.drained())
                 .setDrainedAtWallMs(replica.drainedAtWallMs())
-                .setState(inputs.state().name());
+                .setCertificateExpiryMs(particulars.certificateExpiryMs());
     }
 
     private ReplicaStatus.Builder judge(ReplicaStatus.Builder replica, OfReplica inputs, GroupAssessment assessment) {
@@ -169,8 +223,7 @@ public final class GroupStatusBuilder {
     private static void addAgent(ReplicaStatus.Builder replica, AgentCondition agent) {
         replica.setRole(AgentRole.valueOf(agent.role().name()))
                 .setBrokerVersion(agent.brokerVersion())
-                .setBrokerVersionWarning(agent.brokerVersionWarning())
-                .setCertificateExpiryMs(agent.certificateExpiryMs());
+                .setBrokerVersionWarning(agent.brokerVersionWarning());
         if (replica.getAlive()) {
             replica.setCompanion(agent.companion());
         }
@@ -181,13 +234,10 @@ public final class GroupStatusBuilder {
         SurvivalMessages.fill(
                 status,
                 assessment,
-                id -> inputs.of(id).source(),
+                id -> inputs.particulars().get(inputs.indexOf(id)).source(),
                 inputs.cluster().quorum());
         for (int i = 0; i < status.getSurvivesCount(); i++) {
             status.setSurvives(i, shared(status.getSurvives(i)));
-        }
-        for (int i = 0; i < status.getPlacesCount(); i++) {
-            status.setPlaces(i, shared(status.getPlaces(i)));
         }
         status.setWithoutQuorum(shared(status.getWithoutQuorum()));
     }

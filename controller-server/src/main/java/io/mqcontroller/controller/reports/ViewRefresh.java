@@ -8,7 +8,6 @@ import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.replication.DecisionLog;
 import io.mqcontroller.controller.reports.GroupStatusBuilder.Judged;
 import io.mqcontroller.controller.state.BrokerGroup;
-import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.proto.controller.GroupProblem;
@@ -38,11 +37,12 @@ public final class ViewRefresh {
     private static final long INTERVAL_MS = 1_000;
     private static final int GROUPS_AN_INTERVAL = 20_000;
 
-    /** Work is counted in readings of a quiet group. A slice takes about 2 ms. */
-    private static final int WORK_A_TURN = 1_000;
+    /** Work is counted in readings of a quiet group, which take several microseconds. */
+    private static final int WORK_A_TURN = 400;
 
+    private static final int WORK_OF_BUILDING = 3;
     private static final int WORK_OF_CHECKS = 10;
-    private static final int WORK_OF_BUILDING = 30;
+    private static final int WORK_OF_JUDGING = 25;
 
     private final LoopClock clock;
     private final DecisionLog log;
@@ -176,8 +176,10 @@ public final class ViewRefresh {
 
         private void visit(BrokerGroup group, ClusterMetadata state) {
             GroupKey key = group.key();
-            forgetDeadAgents(group);
             GroupReader.Reading reading = reader.read(group, state);
+            if (forgetDeadAgents(reading.inputs())) {
+                reading = reader.read(group, state);
+            }
             work += reading.inputs().checks().isPresent() ? WORK_OF_CHECKS : 0;
             Judged result = judge(reading.inputs());
             keep(key, result.status());
@@ -187,12 +189,16 @@ public final class ViewRefresh {
             summary.add(key, result.status(), () -> explain(key, result));
         }
 
-        private void forgetDeadAgents(BrokerGroup group) {
-            for (BrokerId id : group.replicas().keySet()) {
-                if (!liveness.isAlive(group.key(), id)) {
-                    agents.forget(new ReplicaKey(group.key(), id));
+        /** Returns whether there were any. What a dead replica has reported no longer holds. */
+        private boolean forgetDeadAgents(GroupInputs inputs) {
+            boolean found = false;
+            for (GroupInputs.OfReplica replica : inputs.replicas()) {
+                if (!replica.isAlive() && replica.agent().isPresent()) {
+                    agents.forget(new ReplicaKey(inputs.group().key(), replica.id()));
+                    found = true;
                 }
             }
+            return found;
         }
 
         private Judged judge(GroupInputs inputs) {
@@ -200,8 +206,9 @@ public final class ViewRefresh {
             if (before != null && before.inputs().equals(inputs)) {
                 return before;
             }
-            work += WORK_OF_BUILDING;
+            long judgements = builder.judgements();
             Judged built = builder.build(inputs, Optional.ofNullable(before));
+            work += WORK_OF_BUILDING + (builder.judgements() > judgements ? WORK_OF_JUDGING : 0);
             judged.put(inputs.group().key(), built);
             return built;
         }

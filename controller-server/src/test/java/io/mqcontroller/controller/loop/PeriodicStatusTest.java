@@ -13,7 +13,9 @@ import io.mqcontroller.controller.decide.UncleanPolicy;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerGroup;
+import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
+import io.mqcontroller.controller.state.Origin;
 import io.mqcontroller.controller.state.SyncStateSet;
 import io.mqcontroller.controller.state.Unfitness;
 import io.mqcontroller.proto.controller.AgentStatus;
@@ -33,13 +35,19 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Changes one input of a group at a time, and checks that each view's reused status equals one that is judged again. */
+/**
+ * Changes one input at a time, and checks that each view's statuses equal those that are judged again. Two groups begin with the same
+ * shape on different machines, so that one's judgement is also reused for the other.
+ */
 @NullMarked
+@Tag("nightly")
 class PeriodicStatusTest {
-    private static final int SEEDS = Math.max(25, Integer.getInteger("seeds", 0));
+    private static final int SEEDS = Math.max(60, Integer.getInteger("seeds", 0));
     private static final int STEPS = 40;
+    private static final List<String> NAMES = List.of("a", "b");
 
     private final Set<String> problemsSeen = new TreeSet<>();
     private int reused;
@@ -112,15 +120,35 @@ class PeriodicStatusTest {
         private final SplittableRandom random;
         private final CoreHarness h = CoreHarness.leading();
         private final Agents agents = new Agents(h);
+        private List<String> expectedAlone = List.of();
 
         Scenario(long seed) {
             random = new SplittableRandom(seed);
-            for (Agent agent : agents.group("g", 1 + (random.nextInt(6) + 1) / 2)) {
-                agent.rule = seed % 3 == 0 ? AckRule.WEAKER : AckRule.ALL_IN_SYNC;
-                agent.broker.maxOffset = 1_000;
-                agent.handOver = new HandOverReport(true, 0, Optional.empty(), "");
-                heal(agent);
+            int size = 1 + (random.nextInt(6) + 1) / 2;
+            for (String name : NAMES) {
+                for (int id = 1; id <= size; id++) {
+                    Agent agent = agents.unregistered(name, id);
+                    agent.broker.address = "10.1.0." + (1 + random.nextInt(8)) + ":" + agent.broker.connection;
+                    agent.rule = seed % 3 == 0 ? AckRule.WEAKER : AckRule.ALL_IN_SYNC;
+                    agent.broker.maxOffset = 1_000;
+                    agent.handOver = new HandOverReport(true, 0, Optional.empty(), "");
+                    h.apply(agent.broker).value();
+                    agent.register().value();
+                    agent.beat().value();
+                }
+                h.designate(name, 1).value();
             }
+            agents.all.forEach(this::heal);
+        }
+
+        private BrokerGroup groupOf(Agent agent) {
+            return h.group(agent.broker.group.brokerName());
+        }
+
+        private long[] idsWith(Agent agent) {
+            return groupOf(agent).replicas().keySet().stream()
+                    .mapToLong(BrokerId::value)
+                    .toArray();
         }
 
         void run() {
@@ -156,18 +184,20 @@ class PeriodicStatusTest {
             if (view.metadata() != h.core.state().metadata()) {
                 return;
             }
-            GroupStatus periodic = view.groups().get(CoreHarness.key("g"));
-            GroupStatus fresh = h.details("g");
-            assertEquals(periodicPartOf(fresh), periodic);
+            List<GroupStatus> fresh = NAMES.stream().map(h::details).toList();
             assertEquals(
-                    fresh.hasProblem() ? List.of(fresh.getProblem()) : List.of(),
-                    view.summary().getWorstList());
-            assertEquals(fresh, h.groups("", GroupAssessment.Options.DEFAULT).getGroups(0));
-            problemsSeen.addAll(fresh.getAssessment().getProblemsList());
-            reused += periodic == before.groups().get(CoreHarness.key("g")) ? 1 : 0;
+                    fresh.stream().map(PeriodicStatusTest::periodicPartOf).toList(),
+                    List.copyOf(view.groups().values()));
+            assertEquals(
+                    Set.copyOf(fresh.stream()
+                            .filter(GroupStatus::hasProblem)
+                            .map(GroupStatus::getProblem)
+                            .toList()),
+                    Set.copyOf(view.summary().getWorstList()));
+            assertEquals(fresh, h.groups("", GroupAssessment.Options.DEFAULT).getGroupsList());
+            fresh.forEach(group -> problemsSeen.addAll(group.getAssessment().getProblemsList()));
+            reused += view.groups() == before.groups() ? 1 : 0;
         }
-
-        private List<String> expectedAlone = List.of();
 
         private Agent any() {
             return agents.all.get(random.nextInt(agents.all.size()));
@@ -185,11 +215,11 @@ class PeriodicStatusTest {
             agent.report(
                     1,
                     1,
-                    agents.all.stream()
-                            .map(other -> Agents.slave(other.broker.id, 0))
+                    LongStream.of(idsWith(agent))
+                            .mapToObj(id -> Agents.slave(id, 0))
                             .toList());
-            if (h.group("g").isMaster(agent.id())) {
-                alterSet(agents.all.stream().mapToLong(each -> each.broker.id).toArray());
+            if (groupOf(agent).isMaster(agent.id())) {
+                alterSet(agent, idsWith(agent));
             }
         }
 
@@ -208,7 +238,7 @@ class PeriodicStatusTest {
                 }
                 case 4 -> agent.candidacy = new Candidacy(500, -1, 500, false, true);
                 case 5 -> agent.known = new KnownState(Optional.empty(), 0, SyncStateSet.EMPTY, true);
-                case 6 -> agent.learner = !h.group("g").syncStateSet().contains(agent.id());
+                case 6 -> agent.learner = !groupOf(agent).syncStateSet().contains(agent.id());
                 case 7 -> agent.clockOffsetMs = OptionalLong.of(random.nextBoolean() ? 60_000 : -60_000);
                 case 8 -> agent.broker.maxOffset += random.nextInt(1 << 22);
                 case 9 -> agent.handOver = new HandOverReport(random.nextBoolean(), 0, Optional.empty(), "");
@@ -226,11 +256,12 @@ class PeriodicStatusTest {
                             StartingBroker.newBuilder()
                                     .setAddress(agent.broker.address)
                                     .build(),
-                            io.mqcontroller.controller.state.Origin.INTERNAL));
+                            Origin.INTERNAL));
         }
 
         private void operate(Agent agent) {
-            switch (random.nextInt(8)) {
+            switch (random.nextInt(9)) {
+                case 6 -> h.raft.silent = random.nextBoolean() ? List.of("n2") : List.of();
                 case 0 ->
                     h.ask(
                             RequestHandler::drain,
@@ -246,22 +277,23 @@ class PeriodicStatusTest {
                 case 2 ->
                     h.deliver(new ControllerEvent.PolicyChanged(
                             random.nextBoolean() ? new UncleanPolicy() : new InSyncFirstPolicy()));
-                case 3 -> expectedAlone = random.nextBoolean() ? List.of("g") : List.of();
+                case 3 -> expectedAlone = random.nextBoolean() ? List.of("a") : List.of();
                 case 4 -> {
                     h.follow(CoreHarness.OTHER);
                     h.lead(h.raft.term + 1);
                 }
-                case 5 -> h.designate("g", agent.broker.id);
-                default -> alterSet(Math.max(1, h.master("g")), agent.broker.id);
+                case 5 -> h.designate(agent.broker.group.brokerName(), agent.broker.id);
+                default ->
+                    alterSet(agent, groupOf(agent).master().orElse(agent.id()).value(), agent.broker.id);
             }
         }
 
-        private void alterSet(long... members) {
-            BrokerGroup group = h.group("g");
+        private void alterSet(Agent agent, long... members) {
+            BrokerGroup group = groupOf(agent);
             if (group.master().isPresent()) {
                 h.alter(
-                        "g",
-                        h.master("g"),
+                        group.key().brokerName(),
+                        group.master().get().value(),
                         group.masterEpoch(),
                         CoreHarness.ids(members),
                         group.syncStateSet().epoch());
@@ -295,7 +327,7 @@ class PeriodicStatusTest {
         private void measure(Agent agent) {
             AgentStatus.Builder status = agent.status.toBuilder();
             ReplicaHealth.Builder health = status.getHealthBuilder()
-                    .setSyncStateSetEpoch(h.group("g").syncStateSet().epoch());
+                    .setSyncStateSetEpoch(groupOf(agent).syncStateSet().epoch());
             switch (random.nextInt(11)) {
                 case 0 -> health.setSendsFail(true).setSendFailure("cause " + random.nextInt(2));
                 case 1 ->

@@ -21,13 +21,11 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Measures the loop's CPU time for a refresh of the view and for a list of all groups, and the heap that the controller retains.
  *
- * <p>Arguments: the number of groups, and the replicas of each. All have agents, a tenth of the groups are busy, and the replicas are
- * spread over 30 machines.
+ * <p>Arguments: the number of groups, and the replicas of each. All have agents, a tenth of the groups are busy, and the replicas each have
+ * a machine of their own.
  */
 @NullMarked
 final class ViewBenchmark {
-    private static final int MACHINES = 30;
-
     private final CoreHarness h = CoreHarness.leading();
     private final Agents agents = new Agents(h);
     private final int size;
@@ -38,7 +36,8 @@ final class ViewBenchmark {
         for (int group = 0; group < groups; group++) {
             for (int id = 1; id <= size; id++) {
                 Agent agent = agents.unregistered("g" + group, id);
-                agent.broker.address = "10.0.0." + (group + id) % MACHINES + ":" + (10_000 + group / MACHINES);
+                agent.broker.address =
+                        "10." + (id * 8 + (group >> 16)) + "." + (group >> 8 & 255) + "." + (group & 255) + ":10911";
                 agent.rule = AckRule.ALL_IN_SYNC;
                 agent.timeoutMs = 300_000;
                 h.apply(agent.broker).value();

@@ -142,7 +142,7 @@ class ViewRefreshTest {
 
         h.deliver(new ControllerEvent.OneReplicaExpected(List.of("g0")));
 
-        assertTrue(turnsOfNextPass() > MANY / 50);
+        assertTrue(turnsOfNextPass() >= 3);
         assertEquals(MANY - 1, h.core.view().summary().getWarning());
         assertEquals(100, h.core.view().summary().getWorstCount());
         assertEquals(1, turnsOfNextPass());

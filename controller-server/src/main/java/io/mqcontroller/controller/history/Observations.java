@@ -55,17 +55,12 @@ public final class Observations {
                 : of(code);
     }
 
-    private static Observation of(Absence absence) {
+    public static Observation of(Absence absence) {
         return of(absence.cause(), absence.silentMs());
     }
 
-    /** Why the replica is down; empty while it is alive. The result changes only with new evidence, not with time. */
-    public static Optional<Observation> whyDown(ReplicaLiveness liveness, ReplicaKey key) {
-        return liveness.whyDown(key).map(Observations::of);
-    }
-
     Optional<Observation> whyDown(ReplicaKey key) {
-        return whyDown(liveness, key);
+        return liveness.whyDown(key).map(Observations::of);
     }
 
     /** Why the replica's agent reports it as unfit. A replica that has just started is unfit for a moment, which is no news. */

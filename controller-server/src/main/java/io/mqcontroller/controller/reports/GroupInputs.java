@@ -5,6 +5,7 @@ import io.mqcontroller.controller.api.SlaveLag;
 import io.mqcontroller.controller.decide.ElectionPolicy;
 import io.mqcontroller.controller.decide.GroupAssessment.Finding;
 import io.mqcontroller.controller.decide.Quorum;
+import io.mqcontroller.controller.liveness.Absence;
 import io.mqcontroller.controller.liveness.AgentCondition;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
@@ -98,8 +99,8 @@ record GroupInputs(
      *
      * @param source the IP address from which it connects, or ""
      */
-    record Particulars(String source, long certificateExpiryMs) {
-        static final Particulars UNKNOWN = new Particulars("", 0);
+    record Particulars(String source, long certificateExpiryMs, Optional<Absence> absence) {
+        static final Particulars UNKNOWN = new Particulars("", 0, Optional.empty());
     }
 
     /** Says how a slave replicates, by its master's agent. */

@@ -139,7 +139,8 @@ public final class GroupReader {
             OfReplica inputs = read(group, replica, key, live, lag);
             replicas.add(inputs);
             AgentStatus status = agents.withoutLease(key);
-            particulars.add(new Particulars(liveness.sourceOf(key), status.getCertificateExpiryMs()));
+            particulars.add(
+                    new Particulars(liveness.sourceOf(key), status.getCertificateExpiryMs(), liveness.whyDown(key)));
             counters.add(ReplicaCounters.of(lag, status));
             if (inputs.isAlive()) {
                 longestSilenceMs =

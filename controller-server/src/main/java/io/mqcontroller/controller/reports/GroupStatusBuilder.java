@@ -7,6 +7,8 @@ import com.google.protobuf.Message;
 import io.mqcontroller.controller.api.SlaveLag;
 import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.decide.GroupAssessment.Finding;
+import io.mqcontroller.controller.history.Observations;
+import io.mqcontroller.controller.liveness.Absence;
 import io.mqcontroller.controller.liveness.AgentCondition;
 import io.mqcontroller.controller.liveness.Interner;
 import io.mqcontroller.controller.liveness.LoopClock;
@@ -27,6 +29,7 @@ import io.mqcontroller.proto.controller.AgentRole;
 import io.mqcontroller.proto.controller.Assessment;
 import io.mqcontroller.proto.controller.GroupProblem;
 import io.mqcontroller.proto.controller.GroupStatus;
+import io.mqcontroller.proto.controller.Observation;
 import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.Risk;
 import io.mqcontroller.proto.controller.UnfitCode;
@@ -61,6 +64,7 @@ public final class GroupStatusBuilder {
     private final Interner<RiskRules.Found, Risk> risks = new Interner<>(SHARED_MESSAGES, RiskRules.Found::message);
     private final Interner<SlaveLag, io.mqcontroller.proto.controller.SlaveLag> lags =
             new Interner<>(SHARED_MESSAGES, StateMessages::of);
+    private final Interner<Absence, Observation> absences = new Interner<>(SHARED_MESSAGES, Observations::of);
     private final Map<GroupShape, Judgement> byShape = new HashMap<>();
     private GroupInputs.@Nullable Cluster clusterOfShapes;
     private long judgements;
@@ -188,13 +192,15 @@ public final class GroupStatusBuilder {
         }
     }
 
-    private static ReplicaStatus.Builder withFacts(ReplicaStatus judged, Replica replica, Particulars particulars) {
-        return judged.toBuilder()
+    private ReplicaStatus.Builder withFacts(ReplicaStatus judged, Replica replica, Particulars particulars) {
+        ReplicaStatus.Builder status = judged.toBuilder()
                 .setAddress(replica.address())
                 .setAgent(replica.agent())
                 .setDrained(replica.drained())
                 .setDrainedAtWallMs(replica.drainedAtWallMs())
                 .setCertificateExpiryMs(particulars.certificateExpiryMs());
+        particulars.absence().map(absences::intern).ifPresent(status::setDown);
+        return status;
     }
 
     private ReplicaStatus.Builder judge(ReplicaStatus.Builder replica, OfReplica inputs, GroupAssessment assessment) {

@@ -46,6 +46,9 @@ class ViewRefreshTest {
         assertEquals("degraded", h.status("g").getState());
         assertEquals("degraded", h.status("g").getCondition());
         assertEquals(1, h.core.view().totals().replicasDead());
+        assertEquals(
+                "CONNECTIONS_CLOSED", h.status("g").getReplicas(1).getDown().getCode());
+        assertFalse(h.status("g").getReplicas(2).hasDown());
     }
 
     @Test

@@ -172,11 +172,13 @@ public final class SurvivalRules {
 
     /** Whether the replicas that are left get a master that accepts writes. */
     private Outlook election(List<Member> left, List<BrokerId> gone) {
-        if (assessment.paused()) {
-            // The master is elected again only if no other member can have a longer log.
-            boolean staysMaster = !gone.contains(master())
-                    && settings.apply(master()).filter(Durability::syncFlush).isPresent();
-            return staysMaster ? copiesFor(master(), left, gone) : Outlook.of(Obstacle.ELECTIONS_PAUSED);
+        if (assessment.paused() && gone.contains(master())) {
+            return Outlook.of(Obstacle.ELECTIONS_PAUSED);
+        } else if (assessment.paused()) {
+            // A restarted master is elected again, unless another member has a longer log.
+            return copiesFor(master(), left, gone)
+                    .and(bySettings(
+                            master(), own -> Outlook.YES.andIf(!own.syncFlush(), Obstacle.PAUSED_WITHOUT_FLUSH)));
         }
         // An election does not look at minInSyncReplicas, so every possible winner must be able to write.
         return left.stream()

@@ -54,6 +54,10 @@ public record Survival(
         BACKLOG_MISSING(Verdict.NO, "the remaining replicas lack unconsumed messages", ""),
         NO_WRITES_NOW(Verdict.NO, "the group accepts no writes now", ""),
         ELECTIONS_PAUSED(Verdict.NO, "automatic elections are paused", ""),
+        PAUSED_WITHOUT_FLUSH(
+                Verdict.UNKNOWN,
+                "while elections are paused, a master that loses unflushed messages may not return",
+                ""),
         NO_SUCCESSOR(Verdict.NO, "no in-sync replica would be left to take over", ""),
         SUCCESSOR_UNFIT(Verdict.UNKNOWN, "only a replica that is unfit or out of sync could take over", ""),
         BELOW_MINIMUM(Verdict.NO, "fewer in-sync replicas than minInSyncReplicas would be left", ""),

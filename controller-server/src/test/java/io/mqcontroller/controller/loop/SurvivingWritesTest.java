@@ -154,6 +154,8 @@ class SurvivingWritesTest {
                 .value();
         assertEquals(List.of("NO ELECTIONS_PAUSED", "YES", "YES"), writesByMachine());
         assertEquals("YES", writesAfter("POWER_CUT"));
+        configure(1, settings -> settings.setSyncFlush(false));
+        assertEquals("UNKNOWN PAUSED_WITHOUT_FLUSH", writesAfter("POWER_CUT"));
     }
 
     @Test

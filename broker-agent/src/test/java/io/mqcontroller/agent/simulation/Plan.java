@@ -198,13 +198,28 @@ record Plan(
 
     /** A plan with three controllers, one group of three brokers, and no faults. */
     static Plan quiet(boolean allInSync, long electionTimeoutMs) {
+        return quiet(3, 3, false, LeaseMode.SAFE, false, allInSync, electionTimeoutMs, 20, Mixture.NONE, 1);
+    }
+
+    /** A plan with one group, and no faults. */
+    static Plan quiet(
+            int controllers,
+            int brokers,
+            boolean learner,
+            LeaseMode mode,
+            boolean unclean,
+            boolean allInSync,
+            long electionTimeoutMs,
+            long writeEveryMs,
+            Mixture mixture,
+            int minimum) {
         return new Plan(
-                3,
+                controllers,
                 1,
-                3,
-                false,
-                LeaseMode.SAFE,
-                false,
+                brokers,
+                learner,
+                mode,
+                unclean,
                 NO_SNAPSHOTS,
                 allInSync ? 1_000 : 0,
                 0,
@@ -217,7 +232,7 @@ record Plan(
                 2_000,
                 20,
                 3_000,
-                20,
+                writeEveryMs,
                 100,
                 5_000,
                 0,
@@ -234,10 +249,10 @@ record Plan(
                 25_000,
                 0,
                 false,
-                Mixture.NONE,
+                mixture,
                 Upgrade.NONE,
                 0,
-                1,
+                minimum,
                 0);
     }
 

@@ -145,6 +145,7 @@ final class SimController extends SimProcess
                         .controllerSettings(ControllerSettings.DEFAULT
                                 .with(Settings.MASTER_LEASE, lease.leaseMs())
                                 .with(Settings.RESTART_ELECTION_WAIT_MS, StoreLosses.WAIT_MS)
+                                .with(Settings.ZONES, simulation.deployment().controllerZones())
                                 // A backoff would avoid the early elections that race with leases.
                                 .with(Settings.MAX_FLAPPING_BACKOFF_MS, 0L)),
                 this,
@@ -308,7 +309,7 @@ final class SimController extends SimProcess
         return Consensus.votersOf(
                 status.configuration(),
                 status.available(nowMs(), raftSettings.timing()),
-                voter -> List.of(voter.value()));
+                voter -> List.of(simulation.deployment().reportedHostOf(voter.value())));
     }
 
     @Override
@@ -518,6 +519,10 @@ final class SimController extends SimProcess
     void brokerEnded(GroupKey group, long brokerId, int epoch) {
         service.brokerEnded(
                 new ControllerService.BrokerEnded(group, new BrokerId(brokerId), epoch, OptionalLong.empty()));
+    }
+
+    ControllerService service() {
+        return service;
     }
 
     /** An operator designates the master of a group. */

@@ -41,6 +41,7 @@ public final class Simulation {
     private final Plan plan;
     private final Mutant mutant;
     private final Scenario scenario;
+    private final Deployment deployment;
     private final SimClock time = new SimClock();
     private final Trace trace = new Trace(KEPT_LINES);
     private final Map<Counter, Long> counters = new EnumMap<>(Counter.class);
@@ -62,7 +63,8 @@ public final class Simulation {
     private boolean producing = true;
     private boolean replicatesMetadata = true;
 
-    private Simulation(long seed, Mutant mutant, Scenario scenario) {
+    private Simulation(long seed, Mutant mutant, Scenario scenario, Deployment deployment) {
+        this.deployment = deployment;
         this.seed = seed;
         this.mutant = mutant;
         this.scenario = scenario;
@@ -120,11 +122,11 @@ public final class Simulation {
     }
 
     static Simulation of(long seed, Mutant mutant) {
-        return new Simulation(seed, mutant, mutant.scenario());
+        return new Simulation(seed, mutant, mutant.scenario(), Deployment.SEPARATE);
     }
 
     static Simulation of(long seed, Scenario scenario) {
-        return new Simulation(seed, Mutant.NONE, scenario);
+        return new Simulation(seed, Mutant.NONE, scenario, Deployment.SEPARATE);
     }
 
     /** @param plans draws what goes wrong */
@@ -135,6 +137,11 @@ public final class Simulation {
     /** A run in which nothing goes wrong but what a test does. */
     static Simulation of(long seed, Plan plan) {
         return of(seed, chance -> plan);
+    }
+
+    /** The same on these machines. */
+    static Simulation of(long seed, Plan plan, Deployment deployment) {
+        return new Simulation(seed, Mutant.NONE, Scenario.random(chance -> plan), deployment);
     }
 
     /**
@@ -378,6 +385,10 @@ public final class Simulation {
 
     Plan plan() {
         return plan;
+    }
+
+    Deployment deployment() {
+        return deployment;
     }
 
     Trace trace() {

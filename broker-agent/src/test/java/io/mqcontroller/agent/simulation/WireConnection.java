@@ -101,6 +101,8 @@ final class WireConnection {
                 new LogExtent(log.minOffset(), log.durableOffset(), log.backlogOffset(), log.tailKept()),
                 DurabilitySettings.newBuilder()
                         .setAllAck(beat != null && beat.ackRule() == AckRule.ALL_IN_SYNC)
+                        .setSyncFlush(beat != null
+                                && simulation.deployment().syncFlush().contains(beat.address()))
                         .setMinInSyncReplicas(
                                 simulation.plan().minimumFollowsTheGroup()
                                         ? sender.minimum()

@@ -46,7 +46,7 @@ final class Interfaces {
             "doctor",
             "events");
     private static final List<String> PAGES =
-            List.of("/metrics", "/api/v1/state", "/api/v1/group?cluster=" + BrokerCalls.CLUSTER + "&name=g-1");
+            List.of("/metrics", "/api/v1/state", "/api/v1/group?cluster=" + BrokerCalls.CLUSTER + "&group=g-1");
     private static final List<String> MQADMIN = List.of(
             "brokerStatus -b BROKER",
             "getBrokerConfig -b BROKER",

@@ -1,5 +1,6 @@
 package io.mqcontroller.mqctl.report;
 
+import io.mqcontroller.wire.json.Fields;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,11 +54,7 @@ public final class Report {
 
     /** An object among the fields, of names and values in turn. */
     public static Map<String, Object> object(Object... namesAndValues) {
-        Map<String, Object> object = new LinkedHashMap<>();
-        for (int i = 0; i < namesAndValues.length; i += 2) {
-            object.put((String) namesAndValues[i], namesAndValues[i + 1]);
-        }
-        return object;
+        return Fields.object(namesAndValues);
     }
 
     Map<String, Object> fields() {

@@ -8,45 +8,36 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The group, replica or machine that an action applies to.
+ * Names what a call applies to. A request that is malformed, or names several kinds of target, is of no kind.
  *
- * @param machine the host part of addresses; empty: not asked for by machine
+ * @param machine the host part of addresses
  */
-record ActionTarget(Optional<GroupKey> group, Optional<BrokerId> broker, String machine) {
+record ActionTarget(Optional<GroupKey> group, Optional<BrokerId> replica, String machine, boolean all) {
+    private static final ActionTarget NONE = new ActionTarget(Optional.empty(), Optional.empty(), "", false);
+
     /** No broker's connection has this number. */
     private static final ConnectionId NOT_A_BROKER = new ConnectionId(0);
 
     private static final int MAX_MACHINE_CHARS = 255;
 
-    /** Reads the target from a request; empty if it is not valid. */
-    static Optional<ActionTarget> of(Map<String, String> members) {
+    static ActionTarget of(Map<String, String> members) {
         String cluster = members.getOrDefault("cluster", "");
-        String name = members.getOrDefault("name", "");
-        String broker = members.getOrDefault("broker", "");
+        String group = members.getOrDefault("group", "");
+        String replica = members.getOrDefault("replica", "");
         String machine = members.getOrDefault("machine", "");
-        if (cluster.isEmpty() != name.isEmpty()
-                || !broker.isEmpty() && !broker.matches("[1-9][0-9]{0,17}")
+        boolean all = members.getOrDefault("all", "").equals("true");
+        int kinds = (group.isEmpty() ? 0 : 1) + (machine.isEmpty() ? 0 : 1) + (all ? 1 : 0);
+        if (kinds != 1
+                || cluster.isEmpty() != group.isEmpty()
+                || (!replica.isEmpty() && (group.isEmpty() || !replica.matches("[1-9][0-9]{0,17}")))
                 || machine.length() > MAX_MACHINE_CHARS) {
-            return Optional.empty();
+            return NONE;
         }
-        return Optional.of(new ActionTarget(
-                name.isEmpty() ? Optional.empty() : Optional.of(new GroupKey(cluster, name)),
-                broker.isEmpty() ? Optional.empty() : Optional.of(new BrokerId(Long.parseLong(broker))),
-                machine));
-    }
-
-    /** Whether this is a replica of a group. */
-    boolean isReplica() {
-        return isGroup() && broker.isPresent();
-    }
-
-    /** Whether this is a group, with or without one of its replicas. */
-    boolean isGroup() {
-        return group.isPresent() && machine.isEmpty();
-    }
-
-    boolean isMachine() {
-        return group.isEmpty() && broker.isEmpty() && !machine.isEmpty();
+        return new ActionTarget(
+                group.isEmpty() ? Optional.empty() : Optional.of(new GroupKey(cluster, group)),
+                replica.isEmpty() ? Optional.empty() : Optional.of(new BrokerId(Long.parseLong(replica))),
+                machine,
+                all);
     }
 
     GroupRef ref() {
@@ -57,9 +48,7 @@ record ActionTarget(Optional<GroupKey> group, Optional<BrokerId> broker, String 
     /** As it stands in the log. */
     @Override
     public String toString() {
-        return isMachine()
-                ? "machine " + machine
-                : group.map(GroupKey::toString).orElse("")
-                        + broker.map(id -> " broker " + id).orElse("");
+        return group.map(key -> key + replica.map(id -> " broker " + id).orElse(""))
+                .orElse(all ? "all groups" : machine.isEmpty() ? "" : "machine " + machine);
     }
 }

@@ -1,71 +1,81 @@
 package io.mqcontroller.server.console;
 
+import static io.mqcontroller.shared.log.Quoted.quoted;
+
+import io.mqcontroller.proto.controller.ConsoleRequest;
+import io.mqcontroller.proto.controller.MemberRequest;
+import io.mqcontroller.raft.core.NodeId;
+import io.mqcontroller.raft.transport.PeerCalls.Failure;
 import io.mqcontroller.server.access.AccessControl;
 import io.mqcontroller.server.http.HttpCall;
+import io.mqcontroller.server.http.HttpCall.Request;
 import io.mqcontroller.server.http.HttpPage.Answer;
 import io.mqcontroller.server.http.HttpSite;
+import io.mqcontroller.server.members.LeaderCalls;
+import io.mqcontroller.server.port.ControllerMembers;
+import io.mqcontroller.wire.json.Fields;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The web console for operators, at {@code /}. Actions need a login; reading needs one where it is demanded. */
-public final class Console implements AutoCloseable {
-    private static final String SESSION = "/api/v1/session";
-    private static final String EVENTS = "/api/v1/events";
+/**
+ * Serves the web console at {@code /}. It authenticates the browser, and has the leader answer each call of the API. If the leader does
+ * not respond, a read gets this controller's own view, and an action fails.
+ */
+public final class Console {
+    private static final Logger LOG = LoggerFactory.getLogger(Console.class);
+    private static final String API = "/api/v1/";
+    private static final String SESSION = API + "session";
 
-    private final ScheduledThreadPoolExecutor thread;
-    private final HttpSite site;
-    private final Set<String> files;
+    /** A leader that hangs is noticed sooner, because its connection ends. */
+    private static final long READ_TIMEOUT_MS = 8_000;
+
+    /** Below the page's own 20 s, so that it learns why. */
+    private static final long ACTION_TIMEOUT_MS = 18_000;
+
+    private static final long CHECK_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final ConsoleApi api;
+    private final ConsoleSources sources;
     private final SignIn signIn;
+    private final Set<String> files;
+    private final HttpSite site;
 
-    private Console(ConsoleSources sources, Optional<PasswordHash> password, AccessControl access, LongSupplier nanos) {
-        thread = new ScheduledThreadPoolExecutor(1, Console::daemonThread);
-        ConsoleFeed feed = new ConsoleFeed(sources, thread);
-        ConsoleCalls calls = new ConsoleCalls(sources, feed, thread);
-        Map<String, HttpCall> byPath = new TreeMap<>(ConsoleFiles.calls());
-        files = Set.copyOf(byPath.keySet());
-        byPath.put("/api/v1/state", calls::state);
-        byPath.put("/api/v1/group", calls::group);
-        byPath.put("/api/v1/history", calls::history);
-        signIn = new SignIn(password, access, cookieOf(sources), nanos, thread);
-        byPath.put(SESSION, signIn::session);
-        if (signIn.isPossible()) {
-            ActionCalls actions = new ActionCalls(sources, signIn, thread);
-            byPath.put("/api/v1/switch-over", actions::switchOver);
-            byPath.put("/api/v1/drain", actions::drain);
-            byPath.put("/api/v1/undrain", actions::undrain);
-            byPath.put("/api/v1/elect", actions::elect);
-        }
-        site = new HttpSite(
-                Map.of(),
-                byPath,
-                Map.of(EVENTS, (request, outlet) -> calls.events(request, signIn.untilSessionEnds(request, outlet))));
-        feed.start();
-    }
+    // Owned by the console's thread.
+    private List<Object> failedChecks = List.of();
+    private long checkDueNanos = System.nanoTime();
+
+    /** @param whyOwn why the response is not the leader's, in case it is not */
+    private record Result(ApiResponse response, Map<String, Object> whyOwn) {}
 
     /**
-     * Starts the console.
-     *
      * @param password for actions without a name, if there is one
-     * @param access knows those who sign in with a name; if there is neither, the console is read-only
+     * @param access knows the users who sign in with a name; without those and without a password, the console is read-only
+     * @param nanos the monotonic clock of the sessions
      */
-    public static Console start(ConsoleSources sources, Optional<PasswordHash> password, AccessControl access) {
-        return start(sources, password, access, System::nanoTime);
-    }
-
-    /** @param nanos the monotonic clock */
-    static Console start(
-            ConsoleSources sources, Optional<PasswordHash> password, AccessControl access, LongSupplier nanos) {
-        return new Console(sources, password, access, nanos);
-    }
-
-    /** Several controllers on one machine must not take each other's cookies. */
-    private static String cookieOf(ConsoleSources sources) {
-        String self = sources.cluster() + "/" + sources.raft().get().self();
-        return "mqcontroller-" + Integer.toHexString(self.hashCode());
+    public Console(ConsoleApi api, Optional<PasswordHash> password, AccessControl access, LongSupplier nanos) {
+        this.api = api;
+        sources = api.sources();
+        // Several controllers on one machine must not take each other's cookies.
+        String self = sources.members().group() + "/" + sources.members().self();
+        signIn = new SignIn(
+                password, access, "mqcontroller-" + Integer.toHexString(self.hashCode()), nanos, api.thread());
+        Map<String, HttpCall> byPath = new TreeMap<>(ConsoleFiles.calls());
+        files = Set.copyOf(byPath.keySet());
+        byPath.put(SESSION, signIn::session);
+        for (Route route : Route.values()) {
+            byPath.put(API + route.path(), request -> route.isAction() ? act(route, request) : read(route, request));
+        }
+        site = new HttpSite(Map.of(), byPath);
     }
 
     /** The paths of the console, for the HTTP server. */
@@ -73,37 +83,112 @@ public final class Console implements AutoCloseable {
         return site;
     }
 
-    /** Whether a request needs no login, or comes from somebody who has signed in. */
-    public boolean admits(HttpCall.Request request) {
-        if (request.path().equals(EVENTS)) {
-            // An open stream is checked again and again, which must not keep an idle session alive.
-            return signIn.hasSession(request);
-        }
+    /** Whether a request needs no login, or belongs to a session. */
+    public boolean admits(Request request) {
         return files.contains(request.path())
                 || request.path().equals(SESSION)
-                || signIn.whoIs(request).isPresent();
+                || signIn.userOf(request).isPresent();
     }
 
-    /** The rejection of an untrusted host, in the parts that the page needs to explain it in its own language. */
-    public static Answer untrustedHost(String message, String host, String command) {
-        return ConsoleCalls.json(403, json -> {
-            json.writeStartObject();
-            json.writeStringProperty("message", message);
-            json.writeStringProperty("untrustedHost", host);
-            json.writeStringProperty("command", command);
-            json.writeEndObject();
+    /** A rejection by the access rules in the form of the API; empty if the request is not for the API. */
+    public Optional<Answer> rejection(Request request, ConsoleMessage why, Map<String, String> values) {
+        return request.path().startsWith(API)
+                ? Optional.of(signIn.answer(request, why.response(values)))
+                : Optional.empty();
+    }
+
+    private CompletionStage<Answer> read(Route route, Request request) {
+        if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
+            return CompletableFuture.completedFuture(signIn.wrongMethod(request, "GET, HEAD"));
+        }
+        if (request.parameter("active").equals("1")) {
+            signIn.noteActivity(request);
+        }
+        return serve(route, request, ConsoleRequest.newBuilder().putAllParameters(request.parameters()));
+    }
+
+    private CompletionStage<Answer> act(Route route, Request request) {
+        Optional<Answer> rejection = signIn.rejectionOfAction(request);
+        if (rejection.isPresent()) {
+            return CompletableFuture.completedFuture(rejection.get());
+        }
+        Map<String, String> members = SignIn.members(request.body());
+        ConsoleRequest.Builder call =
+                ConsoleRequest.newBuilder().putAllParameters(members).setAuthor(signIn.author(request));
+        return serve(route, request, call).thenApply(answer -> {
+            LOG.atInfo()
+                    .addKeyValue("what", route.path().replace('-', '_'))
+                    .addKeyValue("remote", request.remote())
+                    .addKeyValue("target", quoted(ActionTarget.of(members)))
+                    .addKeyValue("status", answer.status())
+                    .log("event=console_action");
+            return answer;
         });
     }
 
-    /** Ends the console's thread. Requests after this get no answer, so the server is closed first. */
-    @Override
-    public void close() {
-        thread.shutdownNow();
+    private CompletionStage<Answer> serve(Route route, Request request, ConsoleRequest.Builder call) {
+        MemberRequest forwarded = MemberRequest.newBuilder()
+                .setConsole(call.setRoute(route.path()))
+                .build();
+        return api.onThread(
+                () -> sources.leader()
+                        .call(forwarded, route.isAction() ? ACTION_TIMEOUT_MS : READ_TIMEOUT_MS)
+                        .thenComposeAsync(outcome -> resultOf(route, forwarded.getConsole(), outcome), api.thread()),
+                result -> answer(request, result),
+                () -> signIn.answer(request, ConsoleMessage.BUSY.response()));
     }
 
-    private static Thread daemonThread(Runnable work) {
-        Thread thread = new Thread(work, "console");
-        thread.setDaemon(true);
-        return thread;
+    private CompletionStage<Result> resultOf(Route route, ConsoleRequest call, LeaderCalls.Outcome outcome) {
+        Map<String, Object> noLeader = ConsoleMessage.NO_LEADER.fields();
+        return switch (outcome) {
+            case LeaderCalls.NotSent _ -> api.answer(route, call).thenApply(own -> new Result(own, noLeader));
+            case LeaderCalls.Answered answered ->
+                CompletableFuture.completedFuture(
+                        new Result(ApiResponse.of(answered.response().getConsole()), noLeader));
+            case LeaderCalls.Failed(NodeId leader, Failure failure) -> {
+                ConsoleMessage why = switch (failure) {
+                    case UNREACHABLE -> ConsoleMessage.LEADER_SILENT;
+                    case TOO_OLD -> ConsoleMessage.LEADER_TOO_OLD;
+                    case REJECTED -> ConsoleMessage.LEADER_BUSY;
+                    // The leader may have carried it out, so an action is repeated neither here nor by the page.
+                    case NO_RESPONSE ->
+                        route.isAction() ? ConsoleMessage.OUTCOME_UNKNOWN : ConsoleMessage.LEADER_SILENT;
+                };
+                Map<String, NodeId> values = Map.of("leader", leader);
+                CompletionStage<ApiResponse> instead = route.isAction()
+                        ? CompletableFuture.completedFuture(why.response(values))
+                        : api.answer(route, call);
+                yield instead.thenApply(response -> new Result(response, why.fields(values)));
+            }
+        };
+    }
+
+    private Answer answer(Request request, Result result) {
+        ControllerMembers members = sources.members();
+        boolean fromLeader = result.response().leading();
+        Map<String, @Nullable Object> source = Fields.object(
+                "cluster", members.group(),
+                "version", sources.version(),
+                "controller", members.self().value(),
+                "leader", members.leader().map(NodeId::value).orElse(null),
+                "fromLeader", fromLeader,
+                "why", fromLeader ? null : result.whyOwn(),
+                "failedChecks", failedChecks());
+        Map<String, @Nullable Object> envelope =
+                Fields.object("source", source, "session", signIn.fields(signIn.userOf(request)));
+        return result.response().toAnswer(envelope, request.takesGzip());
+    }
+
+    /** The checks run only while a page is open. */
+    private List<Object> failedChecks() {
+        if (System.nanoTime() - checkDueNanos >= 0) {
+            failedChecks = sources.checks().stream()
+                    .<Object>mapMulti((check, failed) -> check.run()
+                            .ifPresent(
+                                    message -> failed.accept(Fields.object("name", check.name(), "message", message))))
+                    .toList();
+            checkDueNanos = System.nanoTime() + CHECK_INTERVAL_NANOS;
+        }
+        return failedChecks;
     }
 }

@@ -82,7 +82,7 @@ final class ConsoleFiles {
 
     private static HttpCall file(String name) {
         byte[] plain = read(name);
-        byte[] gzipped = PageState.gzip(plain);
+        byte[] gzipped = ApiResponse.bytesOf(out -> out.write(plain), true);
         String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));
         String tag = '"' + hash(plain) + '"';
         return request -> {
@@ -94,7 +94,7 @@ final class ConsoleFiles {
                     "Referrer-Policy", "no-referrer",
                     "Cross-Origin-Opener-Policy", "same-origin"));
             if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
-                return CompletableFuture.completedFuture(ConsoleCalls.onlyReads());
+                return CompletableFuture.completedFuture(Answer.ONLY_READS);
             }
             if (request.header("If-None-Match").equals(tag)) {
                 return CompletableFuture.completedFuture(new Answer(304, type, new byte[0], headers));

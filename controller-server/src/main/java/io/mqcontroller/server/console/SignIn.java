@@ -6,7 +6,8 @@ import io.mqcontroller.server.access.Caller;
 import io.mqcontroller.server.access.Right;
 import io.mqcontroller.server.http.HttpCall.Request;
 import io.mqcontroller.server.http.HttpPage.Answer;
-import io.mqcontroller.server.http.HttpStream.Outlet;
+import io.mqcontroller.wire.json.Fields;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -17,6 +18,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -36,6 +38,7 @@ final class SignIn {
 
     private static final String BY_PASSWORD = "console";
     private static final int MAX_THROTTLED = 64;
+    private static final ApiResponse DONE = ApiResponse.of(200, false, Map.of());
 
     private final Optional<PasswordHash> password;
     private final AccessControl access;
@@ -65,37 +68,47 @@ final class SignIn {
 
     /** {@code GET} tells whether signing in is possible, and done. {@code POST} signs in, {@code DELETE} signs out. */
     CompletionStage<Answer> session(Request request) {
-        switch (request.method()) {
-            case "GET":
-                return CompletableFuture.completedFuture(state(sessions.peek(token(request))));
-            case "POST":
-                Optional<Answer> refusal = refusal(request);
-                return refusal.isPresent() ? CompletableFuture.completedFuture(refusal.get()) : begin(request);
-            case "DELETE":
+        return switch (request.method()) {
+            case "GET" -> CompletableFuture.completedFuture(answer(request, DONE));
+            case "POST" -> {
+                Optional<ConsoleMessage> rejection = rejection(request);
+                yield rejection.isPresent()
+                        ? CompletableFuture.completedFuture(
+                                answer(request, rejection.get().response()))
+                        : begin(request);
+            }
+            case "DELETE" -> {
                 sessions.end(token(request));
-                return CompletableFuture.completedFuture(withCookie(request, state(Optional.empty()), "", 0));
-            default:
-                return CompletableFuture.completedFuture(
-                        ConsoleCalls.said(405, "only GET, POST and DELETE are allowed"));
-        }
+                yield CompletableFuture.completedFuture(withCookie(request, answer(request, DONE), "", 0));
+            }
+            default -> CompletableFuture.completedFuture(wrongMethod(request, "GET, POST, DELETE"));
+        };
     }
 
-    /** The answer to an action that is not allowed; empty if it is. */
-    Optional<Answer> refusalOfAction(Request request) {
+    /** The answer to an action that is not allowed. It is empty for an allowed one, which counts as activity. */
+    Optional<Answer> rejectionOfAction(Request request) {
         if (!request.method().equals("POST")) {
-            return Optional.of(ConsoleCalls.said(405, "only POST is allowed"));
+            return Optional.of(wrongMethod(request, "POST"));
         }
-        Optional<Answer> refusal = refusal(request);
-        Optional<Caller> who = whoIs(request);
-        if (refusal.isEmpty() && who.isEmpty()) {
-            return Optional.of(ConsoleCalls.said(401, "sign in first"));
-        }
-        return refusal.isEmpty() && !Right.OPERATE.isHeldBy(who.get().role())
-                ? Optional.of(ConsoleCalls.said(403, who.get().name() + " has read-only permission"))
-                : refusal;
+        return rejection(request)
+                .map(ConsoleMessage::response)
+                .or(() -> lackOfPermission(request))
+                .map(response -> answer(request, response));
     }
 
-    /** Reads the members of a JSON object that are texts or numbers; others are left out. */
+    private Optional<ApiResponse> lackOfPermission(Request request) {
+        Optional<Caller> user = sessions.use(token(request));
+        if (user.isEmpty()) {
+            return Optional.of(ConsoleMessage.SIGN_IN_REQUIRED.response(
+                    Map.of("host", request.caller().host())));
+        }
+        return Right.OPERATE.isHeldBy(user.get().role())
+                ? Optional.empty()
+                : Optional.of(ConsoleMessage.READ_ONLY_USER.response(
+                        Map.of("user", user.get().name())));
+    }
+
+    /** Reads the members of a JSON object that are texts, numbers or booleans; others are left out. */
     static Map<String, String> members(String body) {
         Map<String, String> members = new TreeMap<>();
         try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), body)) {
@@ -104,7 +117,8 @@ final class SignIn {
             }
             while (json.nextToken() == JsonToken.PROPERTY_NAME) {
                 String name = json.currentName();
-                if (json.nextToken().isScalarValue()) {
+                JsonToken value = json.nextToken();
+                if (value.isScalarValue() && value != JsonToken.VALUE_NULL) {
                     members.put(name, json.getString());
                 } else {
                     json.skipChildren();
@@ -137,10 +151,10 @@ final class SignIn {
             return CompletableFuture.completedFuture(
                     Right.READ.isHeldBy(user.role())
                             ? signedIn(request, user, access.sessionOf(user))
-                            : wrongPassword());
+                            : wrongPassword(request));
         }
         if (!throttled.tryAcquire()) {
-            return CompletableFuture.completedFuture(retryAfter(1));
+            return CompletableFuture.completedFuture(retryAfter(request, 1));
         }
         return CompletableFuture.runAsync(
                         throttled::release,
@@ -156,7 +170,7 @@ final class SignIn {
                     .addKeyValue("remote", request.remote())
                     .addKeyValue("result", "refused")
                     .log("event=console_sign_in");
-            return wrongPassword();
+            return wrongPassword(request);
         }
         attempts.right(host);
         return signedIn(request, request.caller().as(UserRole.OPERATOR, BY_PASSWORD, Caller.Proof.SECRET), () -> true);
@@ -167,85 +181,75 @@ final class SignIn {
                 .addKeyValue("remote", request.remote())
                 .addKeyValue("result", "done")
                 .log("event=console_sign_in");
-        // The new cookie replaces the old one, so no sign-out could end the old session and the streams of other tabs.
+        // The new cookie replaces the old one, so no sign-out could end the old session.
         sessions.end(token(request));
-        return withCookie(
-                request, state(Optional.of(who)), sessions.begin(who, userCounts), SignInSessions.LONGEST_SECONDS);
+        Answer answer = DONE.toAnswer(Map.of("session", fields(Optional.of(who))), false);
+        return withCookie(request, answer, sessions.begin(who, userCounts), SignInSessions.LONGEST_SECONDS);
     }
 
     private Optional<Answer> tooEarly(Request request) {
         long waitSeconds = attempts.waitSeconds(request.caller().host());
-        return waitSeconds > 0 ? Optional.of(retryAfter(waitSeconds)) : Optional.empty();
+        return waitSeconds > 0 ? Optional.of(retryAfter(request, waitSeconds)) : Optional.empty();
     }
 
-    private static Answer retryAfter(long seconds) {
-        Answer wait = ConsoleCalls.said(429, "a recent sign-in failed; try again in " + seconds + " s");
-        return new Answer(429, wait.contentType(), wait.body(), Map.of("Retry-After", Long.toString(seconds)));
+    private Answer retryAfter(Request request, long seconds) {
+        return answer(request, ConsoleMessage.TOO_EARLY.response(Map.of("seconds", seconds)))
+                .with("Retry-After", Long.toString(seconds));
     }
 
-    private static Answer wrongPassword() {
-        return ConsoleCalls.said(403, "wrong user name or password");
+    private Answer wrongPassword(Request request) {
+        return answer(request, ConsoleMessage.WRONG_PASSWORD.response());
     }
 
-    /** Who acts, for the history: with the password alone the address says more. */
-    String actor(Request request) {
-        return whoIs(request)
-                .filter(who -> !who.name().equals(BY_PASSWORD))
-                .map(Caller::toString)
-                .orElse(request.remote());
+    Answer wrongMethod(Request request, String allowed) {
+        return answer(request, ConsoleMessage.WRONG_METHOD.response(Map.of("allowed", allowed)))
+                .with("Allow", allowed);
     }
 
-    /** Whether anybody can sign in at all. */
-    boolean isPossible() {
+    /** A small response with the request's session, and without any data of the cluster. */
+    Answer answer(Request request, ApiResponse response) {
+        return response.toAnswer(Map.of("session", fields(userOf(request))), false);
+    }
+
+    /** The author of an action, for the history. With the password alone it is the browser's address. */
+    String author(Request request) {
+        return userOf(request)
+                .filter(SignIn::hasName)
+                .map(user -> request.caller().as(user.role().orElseThrow(), user.name(), user.proof()))
+                .orElse(Caller.unknown(false, request.remote()))
+                .toString();
+    }
+
+    private static boolean hasName(Caller user) {
+        return !user.name().equals(BY_PASSWORD);
+    }
+
+    private boolean isPossible() {
         return password.isPresent() || access.hasPeople();
     }
 
-    private Optional<Answer> refusal(Request request) {
+    private Optional<ConsoleMessage> rejection(Request request) {
         if (!isPossible()) {
-            return Optional.of(ConsoleCalls.said(
-                    403, "this console is read-only: neither consolePasswordFile nor initAuthenticationUser is set"));
+            return Optional.of(ConsoleMessage.READ_ONLY_CONSOLE);
         }
         if (!request.header("Content-Type").equals("application/json")) {
-            return Optional.of(ConsoleCalls.said(415, "the content type must be application/json"));
+            return Optional.of(ConsoleMessage.NOT_JSON);
         }
         String origin = request.header("Origin");
         if (!origin.equals("http://" + request.header("Host")) && !origin.equals("https://" + request.header("Host"))) {
-            return Optional.of(ConsoleCalls.said(403, "actions are accepted only from this controller's own console"));
+            return Optional.of(ConsoleMessage.CROSS_SITE);
         }
         return Optional.empty();
     }
 
-    /** Who asks, by his session. */
-    Optional<Caller> whoIs(Request request) {
+    /** The user of the request's session. This is no activity, or the polls of a forgotten page would keep its session alive. */
+    Optional<Caller> userOf(Request request) {
         String token = token(request);
-        return token.isEmpty() ? Optional.empty() : sessions.use(token);
+        return token.isEmpty() ? Optional.empty() : sessions.peek(token);
     }
 
-    /** Whether the request's session lasts. The check does not count as activity. */
-    boolean hasSession(Request request) {
-        return sessions.peek(token(request)).isPresent();
-    }
-
-    /** The outlet of an event stream, which ends with the request's session, also where reading needs none: the page learns of it so. */
-    Outlet untilSessionEnds(Request request, Outlet outlet) {
-        if (!hasSession(request)) {
-            return outlet;
-        }
-        return new Outlet() {
-            @Override
-            public boolean send(byte[] bytes) {
-                if (hasSession(request)) {
-                    return outlet.send(bytes);
-                }
-                outlet.close();
-                return false;
-            }
-
-            @Override
-            public void close() {
-                outlet.close();
-            }
-        };
+    void noteActivity(Request request) {
+        sessions.use(token(request));
     }
 
     private String token(Request request) {
@@ -257,17 +261,16 @@ final class SignIn {
         return "";
     }
 
-    private Answer state(Optional<Caller> who) {
-        return ConsoleCalls.json(200, json -> {
-            json.writeStartObject();
-            json.writeBooleanProperty("possible", isPossible());
-            json.writeBooleanProperty("signedIn", who.isPresent());
-            json.writeBooleanProperty("names", access.hasPeople());
-            json.writeBooleanProperty(
-                    "operator",
-                    who.filter(user -> Right.OPERATE.isHeldBy(user.role())).isPresent());
-            json.writeEndObject();
-        });
+    /** The JSON of a session. */
+    Map<String, @Nullable Object> fields(Optional<Caller> user) {
+        Optional<UserRole> role = user.flatMap(Caller::role);
+        return Fields.object(
+                "possible", isPossible(),
+                "names", access.hasPeople(),
+                "signedIn", user.isPresent(),
+                "user", user.filter(SignIn::hasName).map(Caller::name).orElse(null),
+                "role", role.map(held -> held.name().toLowerCase(Locale.ROOT)).orElse(null),
+                "operator", Right.OPERATE.isHeldBy(role));
     }
 
     private Answer withCookie(Request request, Answer answer, String token, long seconds) {
@@ -276,6 +279,6 @@ final class SignIn {
                 request.caller().encrypted() || request.header("Origin").startsWith("https://");
         String secure = encrypted ? "; Secure" : "";
         String value = cookie + "=" + token + "; Path=/; HttpOnly; SameSite=Strict; Max-Age=" + seconds + secure;
-        return new Answer(answer.status(), answer.contentType(), answer.body(), Map.of("Set-Cookie", value));
+        return answer.with("Set-Cookie", value);
     }
 }

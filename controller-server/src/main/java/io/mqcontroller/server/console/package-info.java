@@ -1,8 +1,11 @@
 /**
- * The console, a page for operators: its files, the state that it shows, and changes as they happen.
+ * The web console: its files, its sessions, and the API that the page polls.
  *
- * <p>One thread ({@code console}) owns what is shown: while a page is open, it asks the controller loop for a overview,
- * compares it with the one before, and sends the differences to all pages. Imports {@code http}, {@code controller},
- * {@code raft.core} and Jackson.
+ * <p>{@link io.mqcontroller.server.console.Console} is the HTTP side of the controller that the browser reaches. It forwards each call to the leader's {@link
+ * io.mqcontroller.server.console.ConsoleApi}, whose thread ({@code console}) owns the cursors and the charts. Imports {@code http}, {@code members}, {@code controller},
+ * {@code wire.json} and Jackson.
  */
+@NullMarked
 package io.mqcontroller.server.console;
+
+import org.jspecify.annotations.NullMarked;

@@ -26,9 +26,12 @@ import io.mqcontroller.server.access.RecordedNames;
 import io.mqcontroller.server.access.TrustedHosts;
 import io.mqcontroller.server.agents.AgentConnections;
 import io.mqcontroller.server.agents.AgentProtocol;
+import io.mqcontroller.server.console.ConsoleApi;
 import io.mqcontroller.server.console.ConsoleSources;
 import io.mqcontroller.server.http.Health;
 import io.mqcontroller.server.http.HealthCheck;
+import io.mqcontroller.server.http.HttpServer;
+import io.mqcontroller.server.members.LeaderCalls;
 import io.mqcontroller.server.members.NodeInspector;
 import io.mqcontroller.server.members.NodeMembership;
 import io.mqcontroller.server.metrics.AccessMetrics;
@@ -42,11 +45,11 @@ import io.mqcontroller.server.metrics.RaftMetrics;
 import io.mqcontroller.server.metrics.RemotingMetrics;
 import io.mqcontroller.server.metrics.RpcMetrics;
 import io.mqcontroller.server.metrics.StateMetrics;
+import io.mqcontroller.server.operators.OperatorRequests;
 import io.mqcontroller.server.port.ControllerMembers;
 import io.mqcontroller.server.port.RpcServer;
 import io.mqcontroller.server.remoting.BrokerRoleNotifier;
 import io.mqcontroller.server.remoting.RemotingProtocol;
-import io.mqcontroller.wire.client.Login;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,7 +92,8 @@ final class ControllerDaemon implements AutoCloseable {
     private final EventLoops loops = EventLoops.start("net", EVENT_LOOPS);
     private final ExecutorService blockingCalls = blockingCalls();
     private Optional<RpcServer> rpc = Optional.empty();
-    private Optional<HttpPort> http = Optional.empty();
+    private Optional<HttpServer> http = Optional.empty();
+    private Optional<ConsoleApi> console = Optional.empty();
     private volatile boolean stopping;
 
     private ControllerDaemon(Loaded loaded, String version, FaultHandler faults) {
@@ -165,7 +169,8 @@ final class ControllerDaemon implements AutoCloseable {
         // Connections end after the loop has answered what it still could.
         stops.add(() -> {
             rpc.ifPresent(RpcServer::close);
-            http.ifPresent(HttpPort::close);
+            http.ifPresent(HttpServer::close);
+            console.ifPresent(ConsoleApi::close);
         });
 
         ControllerLoop loop = loop(new RoleNotifiers(live::notifyBrokerRoleChanged, notifier, agents));
@@ -214,9 +219,8 @@ final class ControllerDaemon implements AutoCloseable {
                 apacheMetrics);
         ControllerMembers members =
                 new ControllerMembers(config.cluster(), config.raftCluster(), SettingsOf.advertised(config), status);
-        LeaderClient leader =
-                new LeaderClient(config.self(), members::leader, members::addresses, version, security.login());
-        stops.add(leader::close);
+        LeaderCalls calls = new LeaderCalls(transport, () -> members.leader().filter(id -> !id.equals(config.self())));
+        LeaderClient leader = new LeaderClient(calls, members, version, security.login());
         NodeInspector inspector = new DaemonInspector(
                 ready, drained, config.store(), loop, live, diagnostics(), problems, leader, agents, blockingCalls);
         rpc = Optional.of(openRpcPort(loop, membership, transport, members, inspector, actions, security));
@@ -229,14 +233,22 @@ final class ControllerDaemon implements AutoCloseable {
             recordedNames.start();
         }
         security.watch(loops, status, loop::brokersWait);
-        http = HttpPort.open(
-                config,
-                security,
-                loops,
-                metrics,
-                alive,
-                consoleSources(loop, status, members, problems, ready, actions, leader, security.login()),
-                blockingCalls);
+        ConsoleApi api = new ConsoleApi(new ConsoleSources(
+                version,
+                members,
+                calls,
+                loop::view,
+                loop::viewAgeMs,
+                loop::quorum,
+                loop.history(),
+                ready,
+                loop.service(),
+                actions));
+        console = Optional.of(api);
+        OperatorRequests tools = new OperatorRequests(
+                loop.service(), members, membership, inspector, actions, security.access(), security.tls(), version);
+        calls.serve(request -> request.hasOperator() ? tools.serveFollower(request.getOperator()) : api.serve(request));
+        http = HttpPort.open(config, security, loops, metrics, alive, ready, api, blockingCalls);
         startRaft(node);
     }
 
@@ -284,34 +296,6 @@ final class ControllerDaemon implements AutoCloseable {
                 forAgents::accept,
                 security.tls(),
                 new RpcMetrics(metrics));
-    }
-
-    private ConsoleSources consoleSources(
-            ControllerLoop loop,
-            Supplier<RaftStatus> status,
-            ControllerMembers members,
-            ProblemReporter problems,
-            List<HealthCheck> ready,
-            OperatorActions actions,
-            LeaderClient leader,
-            Login login) {
-        return new ConsoleSources(
-                config.cluster(),
-                version,
-                status,
-                members::addresses,
-                new AskedControllers(
-                        new LeaderPage(
-                                config.self(), members::leader, members::addresses, version, login, blockingCalls),
-                        new AnsweringControllers(config.self(), members::addresses, version, login),
-                        leader),
-                loop::view,
-                loop::overview,
-                problems,
-                loop.history(),
-                ready,
-                loop.service(),
-                actions);
     }
 
     private Diagnostics diagnostics() {

@@ -8,6 +8,7 @@ import io.mqcontroller.raft.transport.HostPort;
 import io.mqcontroller.server.access.AccessControl;
 import io.mqcontroller.server.access.Right;
 import io.mqcontroller.server.console.Console;
+import io.mqcontroller.server.console.ConsoleMessage;
 import io.mqcontroller.server.http.HttpCall.Request;
 import io.mqcontroller.server.http.HttpGuard;
 import io.mqcontroller.server.http.HttpPage.Answer;
@@ -84,23 +85,28 @@ final class HttpAccess implements HttpGuard {
         String host = request.caller().host();
         String signIn = "sign in first, or present a certificate with the reader role";
         if (!access.enforcement().isProtected()) {
-            return Answer.text(401, signIn + " (from " + host + ")\n");
+            return rejection(request, ConsoleMessage.SIGN_IN_REQUIRED, Map.of("host", host))
+                    .orElseGet(() -> Answer.text(401, signIn + " (from " + host + ")\n"));
         }
         String distrust = host + " is not a trusted host; " + access.trusted().remedyFor(host);
+        Map<String, String> values =
+                Map.of("host", host, "command", access.trusted().commandFor(host), "detail", distrust);
         if (access.hasPeople()
                 || config.values().find(Settings.CONSOLE_PASSWORD).isPresent()) {
-            return Answer.text(401, distrust + "; or " + signIn + "\n");
+            return rejection(request, ConsoleMessage.SIGN_IN_OR_TRUST_HOST, values)
+                    .orElseGet(() -> Answer.text(401, distrust + "; or " + signIn + "\n"));
         }
-        return request.header("Accept").equals("application/json")
-                ? Console.untrustedHost(distrust, host, access.trusted().commandFor(host))
-                : Answer.text(403, distrust + "\n");
+        return rejection(request, ConsoleMessage.UNTRUSTED_HOST, values)
+                .orElseGet(() -> Answer.text(403, distrust + "\n"));
+    }
+
+    private Optional<Answer> rejection(Request request, ConsoleMessage why, Map<String, String> values) {
+        return console.flatMap(pages -> pages.rejection(request, why, values));
     }
 
     private static Answer toHttps(Request request) {
-        Answer moved = Answer.text(308, "https is required\n");
         String host = request.header("Host").replaceAll("[^A-Za-z0-9.:\\[\\]-]", "");
-        return new Answer(
-                308, moved.contentType(), moved.body(), Map.of("Location", "https://" + host + request.path()));
+        return Answer.text(308, "https is required\n").with("Location", "https://" + host + request.path());
     }
 
     /** Another site can have its own name lead here, and so its scripts in a browser: they would read these pages. */

@@ -6,7 +6,7 @@ import io.mqcontroller.controller.config.TlsSettings;
 import io.mqcontroller.raft.transport.EventLoops;
 import io.mqcontroller.server.access.AccessControl;
 import io.mqcontroller.server.console.Console;
-import io.mqcontroller.server.console.ConsoleSources;
+import io.mqcontroller.server.console.ConsoleApi;
 import io.mqcontroller.server.console.PasswordHash;
 import io.mqcontroller.server.http.HealthCheck;
 import io.mqcontroller.server.http.HealthPage;
@@ -23,39 +23,34 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
-/** Serves metrics, health checks and the console on one HTTP port, if one is configured. */
-final class HttpPort implements AutoCloseable {
-    private final HttpServer server;
-    private final Optional<Console> console;
-
-    private HttpPort(HttpServer server, Optional<Console> console) {
-        this.server = server;
-        this.console = console;
-    }
+/** Opens the HTTP port, which serves the metrics, the health checks, the manual and the console. */
+final class HttpPort {
+    private HttpPort() {}
 
     /**
      * Opens the port.
      *
      * @param alive the checks of {@code /livez}
-     * @param sources data of the console, with the checks of {@code /readyz}
+     * @param ready the checks of {@code /readyz}
      * @param mayWait reads the pages of the manual
      * @return empty if none is configured
      * @throws IOException if the port is taken, or the console's password can't be read
      */
-    static Optional<HttpPort> open(
+    static Optional<HttpServer> open(
             ControllerConfig config,
             DaemonSecurity security,
             EventLoops loops,
             Metrics metrics,
             List<HealthCheck> alive,
-            ConsoleSources sources,
+            List<HealthCheck> ready,
+            ConsoleApi api,
             Executor mayWait)
             throws IOException {
 
         if (config.get(Settings.HTTP_PORT) == 0) {
             return Optional.empty();
         }
-        HealthPage whetherReady = new HealthPage(sources.checks());
+        HealthPage whetherReady = new HealthPage(ready);
         HttpSite pages = HttpSite.of(Map.of(
                         "/metrics",
                         metrics.page(),
@@ -66,35 +61,23 @@ final class HttpPort implements AutoCloseable {
                         "/healthz",
                         whetherReady))
                 .with(DocPages.site(mayWait));
-        Optional<Console> console = config.get(Settings.CONSOLE)
-                ? Optional.of(console(config, sources, security.access()))
-                : Optional.empty();
+        Optional<Console> console =
+                config.get(Settings.CONSOLE) ? Optional.of(console(config, api, security.access())) : Optional.empty();
         HttpSite site = console.map(Console::site).map(pages::with).orElse(pages);
         HttpDoor door = new HttpDoor(
                 config.get(Settings.HTTP_TLS) == TlsSettings.Mode.DISABLED ? PortTls.NONE : security.tls(),
                 security.access()::callerAt,
                 new HttpAccess(config, security.access(), console));
-        try {
-            return Optional.of(new HttpPort(
-                    HttpServer.start(config.get(Settings.HTTP_HOST), config.get(Settings.HTTP_PORT), loops, site, door),
-                    console));
-        } catch (IOException e) {
-            console.ifPresent(Console::close);
-            throw e;
-        }
+        return Optional.of(
+                HttpServer.start(config.get(Settings.HTTP_HOST), config.get(Settings.HTTP_PORT), loops, site, door));
     }
 
-    private static Console console(ControllerConfig config, ConsoleSources sources, AccessControl access)
-            throws IOException {
+    private static Console console(ControllerConfig config, ConsoleApi api, AccessControl access) throws IOException {
         Optional<Path> file = config.values().find(Settings.CONSOLE_PASSWORD);
-        return Console.start(
-                sources, file.isPresent() ? Optional.of(PasswordHash.read(file.get())) : Optional.empty(), access);
-    }
-
-    /** The console last: requests to a closed console would get no answer. */
-    @Override
-    public void close() {
-        server.close();
-        console.ifPresent(Console::close);
+        return new Console(
+                api,
+                file.isPresent() ? Optional.of(PasswordHash.read(file.get())) : Optional.empty(),
+                access,
+                System::nanoTime);
     }
 }

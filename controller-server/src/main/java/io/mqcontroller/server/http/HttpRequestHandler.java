@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Serves the requests of one HTTP connection in their order, and closes it if no complete request comes in time. Pages are
- * rendered by a worker thread; calls and streams are asynchronous.
+ * rendered by a worker thread; calls are asynchronous.
  */
 final class HttpRequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(HttpRequestHandler.class);
@@ -51,7 +51,6 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<FullHttpReque
     private final Executor worker;
     private final Deque<HttpCall.Request> waiting = new ArrayDeque<>();
     private boolean answering;
-    private boolean streaming;
     private ScheduledFuture<?> deadline;
 
     HttpRequestHandler(HttpSite site, HttpDoor door, Executor worker) {
@@ -86,7 +85,7 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<FullHttpReque
                                         .mapToInt(HttpRequestHandler::bytesOf)
                                         .sum()
                         > MAX_WAITING_BYTES;
-        if (streaming || tooMuch || waiting.size() == MAX_WAITING_REQUESTS) {
+        if (tooMuch || waiting.size() == MAX_WAITING_REQUESTS) {
             context.close();
         } else {
             waiting.add(request);
@@ -121,7 +120,7 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<FullHttpReque
     }
 
     private void answerNext(ChannelHandlerContext context) {
-        HttpCall.Request request = answering || streaming ? null : waiting.poll();
+        HttpCall.Request request = answering ? null : waiting.poll();
         if (request == null) {
             return;
         }
@@ -129,22 +128,17 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<FullHttpReque
         boolean reads = request.method().equals("GET") || request.method().equals("HEAD");
         HttpCall call = site.callFor(request.path());
         HttpPage page = site.pages().get(request.path());
-        HttpStream stream = site.streams().get(request.path());
         Optional<Answer> instead = door.guard().refusal(request);
         if (instead.isPresent()) {
             done(context, request, instead.get());
         } else if (call != null) {
             call(context, call, request);
-        } else if (page == null && stream == null) {
+        } else if (page == null) {
             done(context, request, Answer.text(404, "page not found; available paths: " + site.paths() + "\n"));
         } else if (!reads) {
-            Map<String, String> allowed = Map.of(HttpHeaderNames.ALLOW.toString(), "GET, HEAD");
-            Answer refusal = Answer.text(405, "only GET and HEAD are allowed\n");
-            done(context, request, new Answer(405, refusal.contentType(), refusal.body(), allowed));
-        } else if (page != null) {
-            show(context, page, request);
+            done(context, request, Answer.ONLY_READS);
         } else {
-            stream(context, stream, request);
+            show(context, page, request);
         }
     }
 
@@ -168,31 +162,6 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<FullHttpReque
             done(context, request, Answer.text(503, "too many requests are pending; try again later\n"));
             context.close();
         }
-    }
-
-    private void stream(ChannelHandlerContext context, HttpStream stream, HttpCall.Request request) {
-        if (request.method().equals("HEAD")) {
-            done(context, request, new Answer(200, EventStreamWriter.CONTENT_TYPE, new byte[0]));
-            return;
-        }
-        EventStreamWriter outlet = new EventStreamWriter(context, () -> isStillPermitted(context, request));
-        Optional<Answer> instead = stream.open(request, outlet);
-        if (instead.isPresent()) {
-            done(context, request, instead.get());
-            return;
-        }
-        streaming = true;
-        deadline.cancel(false);
-        outlet.begin();
-    }
-
-    /** The caller is determined again, because its certificate may have expired or been revoked since the request. */
-    private boolean isStillPermitted(ChannelHandlerContext context, HttpCall.Request request) {
-        Caller now = door.callers().apply(context.channel());
-        return door.guard()
-                .refusal(new HttpCall.Request(
-                        request.method(), request.path(), request.parameters(), request.headers(), request.body(), now))
-                .isEmpty();
     }
 
     private static Answer answer(HttpPage page, Query query, String path) {

@@ -23,16 +23,16 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An HTTP server for pages, calls and event streams under fixed paths. All that a client can make it hold is bounded: the
- * request (4 KiB line, 8 KiB in 100 headers, a small body), the time for one (10 s), connections (256), waiting pages (64), events
- * that a client does not read (1 MiB), and all unread responses together ({@link ConnectionBudget}).
+ * An HTTP server for pages and calls under fixed paths. All that a client can make it hold is bounded: the request (4 KiB line, 8 KiB in
+ * 100 headers, a small body), the time for one (10 s), connections (256), waiting pages (64), and all unread responses together
+ * ({@link ConnectionBudget}).
  */
 public final class HttpServer implements AutoCloseable {
     private static final int MAX_CONNECTIONS = 256;
     private static final int MAX_WAITING_PAGES = 64;
     private static final int MAX_LINE_BYTES = 4 << 10;
     private static final int MAX_HEADER_BYTES = 8 << 10;
-    private static final int MAX_BODY_BYTES = 1 << 10;
+    private static final int MAX_BODY_BYTES = 2 << 10;
     private static final int WRITE_TIMEOUT_SECONDS = 10;
 
     private final EventLoops loops;

@@ -6,24 +6,23 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The handlers of a server by path: pages, calls and streams. A path has one handler. A call whose path ends with a slash, but
+ * The handlers of a server by path: pages and calls. A path has one handler. A call whose path ends with a slash, but
  * that of the root, also handles what is directly below.
  */
-public record HttpSite(Map<String, HttpPage> pages, Map<String, HttpCall> calls, Map<String, HttpStream> streams) {
+public record HttpSite(Map<String, HttpPage> pages, Map<String, HttpCall> calls) {
     public HttpSite {
         pages = Map.copyOf(pages);
         calls = Map.copyOf(calls);
-        streams = Map.copyOf(streams);
     }
 
     /** A site with pages only. */
     public static HttpSite of(Map<String, HttpPage> pages) {
-        return new HttpSite(pages, Map.of(), Map.of());
+        return new HttpSite(pages, Map.of());
     }
 
     /** Both sites together. */
     public HttpSite with(HttpSite other) {
-        return new HttpSite(both(pages, other.pages), both(calls, other.calls), both(streams, other.streams));
+        return new HttpSite(both(pages, other.pages), both(calls, other.calls));
     }
 
     /** The call for this path, or null. */
@@ -36,7 +35,6 @@ public record HttpSite(Map<String, HttpPage> pages, Map<String, HttpCall> calls,
     SortedSet<String> paths() {
         SortedSet<String> paths = new TreeSet<>(pages.keySet());
         paths.addAll(calls.keySet());
-        paths.addAll(streams.keySet());
         return paths;
     }
 

@@ -48,7 +48,7 @@ public final class DocPages {
     /** @param worker reads and renders pages */
     public static HttpSite site(Executor worker) {
         DocPages pages = new DocPages(worker);
-        return new HttpSite(Map.of(), Map.of(RUNBOOKS, pages::answer, DOCS, pages::answer), Map.of());
+        return new HttpSite(Map.of(), Map.of(RUNBOOKS, pages::answer, DOCS, pages::answer));
     }
 
     /** Whether the path leads to a page that is no secret. */

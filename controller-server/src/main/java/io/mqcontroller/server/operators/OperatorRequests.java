@@ -1,6 +1,7 @@
 package io.mqcontroller.server.operators;
 
 import com.google.protobuf.ByteString;
+import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.ControllerService.CleanBrokers;
 import io.mqcontroller.controller.api.LogOrder;
@@ -27,6 +28,7 @@ import io.mqcontroller.proto.controller.DismissLossRequest;
 import io.mqcontroller.proto.controller.GroupPhase;
 import io.mqcontroller.proto.controller.LogLevelReply;
 import io.mqcontroller.proto.controller.LogLevelRequest;
+import io.mqcontroller.proto.controller.MemberResponse;
 import io.mqcontroller.proto.controller.NodeDrainReply;
 import io.mqcontroller.proto.controller.OperatorReply;
 import io.mqcontroller.proto.controller.OperatorRequest;
@@ -40,7 +42,6 @@ import io.mqcontroller.server.members.ControllerMembership;
 import io.mqcontroller.server.members.NodeInspector;
 import io.mqcontroller.server.members.SnapshotRequests;
 import io.mqcontroller.server.messages.AgentRequests;
-import io.mqcontroller.server.messages.BrokersAnswers;
 import io.mqcontroller.server.messages.Replies;
 import io.mqcontroller.server.port.BadRequestException;
 import io.mqcontroller.server.port.ControllerMembers;
@@ -101,7 +102,6 @@ public final class OperatorRequests {
                                 reply,
                                 (frame, page) -> frame.setOperator(
                                         OperatorReply.newBuilder().setGroups(page))));
-            case BROKERS -> brokers();
             case CLEAN_GROUP -> clean(requests.cleanBrokers(request.getCleanGroup()), requests.remote());
             case EVENTS ->
                 done(OperatorReply.newBuilder()
@@ -182,7 +182,7 @@ public final class OperatorRequests {
 
     /** Passes a request on to the leader, for a tool that does not reach it. */
     private CompletionStage<ServerFrame.Builder> askLeader(OperatorRequest request) throws BadRequestException {
-        if (!request.hasGroups() && !request.hasNodeStatus()) {
+        if (!mayBePassedOn(request)) {
             throw new BadRequestException("through_any is for node_status and groups only");
         }
         return inspector
@@ -192,16 +192,27 @@ public final class OperatorRequests {
                         .orElseGet(Replies::notLeader));
     }
 
-    private CompletionStage<ServerFrame.Builder> brokers() {
-        return inspector
-                .overview()
-                .thenApply(overview -> overview.leading()
-                        ? answer(OperatorReply.newBuilder()
-                                .setBrokers(BrokersAnswers.of(
-                                        overview,
-                                        inspector.view(),
-                                        inspector.problems().get())))
-                        : Replies.notLeader());
+    /** Serves what a follower passes on. Only the leader does, and only the reads that {@code through_any} allows. */
+    public CompletionStage<MemberResponse> serveFollower(OperatorRequest request) {
+        CompletionStage<MemberResponse> notServed =
+                CompletableFuture.completedFuture(MemberResponse.getDefaultInstance());
+        if (!mayBePassedOn(request) || membership.status().role() != RoleName.LEADER) {
+            return notServed;
+        }
+        try {
+            return serve(request, new AgentRequests(new ConnectionId(0), true, "", 0))
+                    .thenApply(frame -> frame.hasOperator()
+                            ? MemberResponse.newBuilder()
+                                    .setOperator(frame.getOperator())
+                                    .build()
+                            : MemberResponse.getDefaultInstance());
+        } catch (BadRequestException malformed) {
+            return notServed;
+        }
+    }
+
+    private static boolean mayBePassedOn(OperatorRequest request) {
+        return request.hasGroups() || request.hasNodeStatus();
     }
 
     private CompletionStage<ServerFrame.Builder> clean(CleanBrokers wanted, String by) {

@@ -2,6 +2,7 @@ package io.mqcontroller.wire.json;
 
 import java.util.AbstractList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -16,6 +17,15 @@ import tools.jackson.core.JsonGenerator;
 @NullMarked
 public final class Fields {
     private Fields() {}
+
+    /** An object with these fields, in this order. The caller may add more. */
+    public static Map<String, @Nullable Object> object(@Nullable Object... namesAndValues) {
+        Map<String, @Nullable Object> object = new LinkedHashMap<>();
+        for (int i = 0; i < namesAndValues.length; i += 2) {
+            object.put(String.valueOf(namesAndValues[i]), namesAndValues[i + 1]);
+        }
+        return object;
+    }
 
     public static void write(JsonGenerator out, @Nullable Object value) {
         switch (value) {

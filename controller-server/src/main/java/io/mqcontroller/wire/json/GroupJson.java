@@ -5,6 +5,10 @@ import io.mqcontroller.proto.controller.DurabilitySettings;
 import io.mqcontroller.proto.controller.GroupLifecycle;
 import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.LagSource;
+import io.mqcontroller.proto.controller.LostMessages;
+import io.mqcontroller.proto.controller.Outlook;
+import io.mqcontroller.proto.controller.PlaceSurvival;
+import io.mqcontroller.proto.controller.Reason;
 import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.SlaveLag;
 import io.mqcontroller.proto.controller.Survival;
@@ -17,7 +21,24 @@ public final class GroupJson {
 
     private static final JsonView<DurabilitySettings> DURABILITY = DurabilityView.create();
 
+    public static final JsonView<Outlook> OUTLOOK =
+            JsonView.of(Outlook.getDefaultInstance()).set("verdict", GroupJson::verdictOf);
+
+    public static final JsonView<LostMessages> LOST = JsonView.of(LostMessages.getDefaultInstance())
+            .time("sinceWallMs", "since")
+            .omit("countedMessages");
+
+    private static final JsonView<Reason> REASON = JsonView.of(Reason.getDefaultInstance());
+
+    private static final JsonView<PlaceSurvival> PLACE = JsonView.of(PlaceSurvival.getDefaultInstance())
+            .set("messages", place -> OUTLOOK.fields(place.getMessages()))
+            .set("writes", place -> OUTLOOK.fields(place.getWrites()))
+            .set("quorum", place -> OUTLOOK.fields(place.getQuorum()))
+            .nullIfEmpty("machine", "zone");
+
     private static final JsonView<Survival> SURVIVAL = JsonView.of(Survival.getDefaultInstance())
+            .set("messages", survival -> OUTLOOK.fields(survival.getMessages()))
+            .set("writes", survival -> OUTLOOK.fields(survival.getWrites()))
             .set("failure", survival -> survival.getFailure().toLowerCase(Locale.ROOT))
             .set("verdict", survival -> survival.getVerdict().toLowerCase(Locale.ROOT));
 
@@ -56,7 +77,7 @@ public final class GroupJson {
             .set(
                     "replicas",
                     group -> group.getReplicasList().stream()
-                            .map(replica -> fields(group, replica))
+                            .map(replica -> listed(group, replica))
                             .toList())
             .set("problem", group -> ProblemJson.PROBLEM.fields(group.getProblem()))
             .set(
@@ -66,22 +87,74 @@ public final class GroupJson {
                             .toList())
             .set("pause", group -> ProblemJson.PAUSE.fields(group.getPause()))
             .set("survives", group -> SURVIVAL.fields(group.getSurvivesList()))
-            .nullIfEmpty("master", "trouble", "problem", "pause")
-            .set("acceptsWrites", group -> group.getAssessment().getAcceptsWrites())
+            .set("lost", group -> LOST.fields(group.getLost()))
+            .nullIfEmpty("master", "trouble", "problem", "pause", "lost")
+            .set(
+                    "acceptsWrites",
+                    group -> isLivenessKnown(group) ? group.getAssessment().getAcceptsWrites() : null)
             .set("problems", group -> group.getAssessment().getProblemsList())
             .set("successors", group -> group.getAssessment().getSuccessorsList())
             .set("phase", group -> phaseOf(group.getLifecycle()))
-            .omit("troubleReason", "replicaProblem", "assessment", "lifecycle");
+            .omit("troubleReason", "replicaProblem", "assessment", "lifecycle", "places", "withoutQuorum");
 
     private GroupJson() {}
 
-    public static Map<String, @Nullable Object> fields(GroupStatus group) {
+    /** A group among many. */
+    public static Map<String, @Nullable Object> listed(GroupStatus group) {
         return GROUP.fields(group);
     }
 
+    /** One group in full: also the answers for each place, and the codes and values with which its texts can be translated. */
+    public static Map<String, @Nullable Object> fields(GroupStatus group) {
+        Map<String, @Nullable Object> fields = listed(group);
+        fields.put(
+                "replicas",
+                group.getReplicasList().stream()
+                        .map(replica -> fields(group, replica))
+                        .toList());
+        fields.put("problem", group.hasProblem() ? ProblemJson.withReplicas(group.getProblem()) : null);
+        fields.put(
+                "replicaProblem",
+                group.hasReplicaProblem() && !group.getReplicaProblem().equals(group.getProblem())
+                        ? ProblemJson.withReplicas(group.getReplicaProblem())
+                        : null);
+        fields.put("troubleReason", fields(group.getTroubleReason()));
+        fields.put("places", PLACE.fields(group.getPlacesList()));
+        fields.put("withoutQuorum", OUTLOOK.fields(group.getWithoutQuorum()));
+        return fields;
+    }
+
     private static Map<String, @Nullable Object> fields(GroupStatus group, ReplicaStatus replica) {
+        Map<String, @Nullable Object> fields = listed(group, replica);
+        fields.put("learner", replica.getLearner());
+        fields.put("notElectableReason", fields(replica.getNotElectableReason()));
+        fields.put("notInSyncReason", fields(replica.getNotInSyncReason()));
+        fields.put(
+                "unfitCode",
+                replica.getUnfit().isEmpty()
+                        ? null
+                        : replica.getUnfitCode().name().toLowerCase(Locale.ROOT));
+        return fields;
+    }
+
+    private static @Nullable Object fields(Reason reason) {
+        return reason.getCode().isEmpty() ? null : REASON.fields(reason);
+    }
+
+    /** False for the status of a controller that does not lead, in which no replica counts as alive. */
+    public static boolean isLivenessKnown(GroupStatus group) {
+        return !group.getState().equals("unknown");
+    }
+
+    /** An answer that was not given is unknown. */
+    public static String verdictOf(Outlook outlook) {
+        return outlook.getVerdict().isEmpty() ? "unknown" : outlook.getVerdict().toLowerCase(Locale.ROOT);
+    }
+
+    private static Map<String, @Nullable Object> listed(GroupStatus group, ReplicaStatus replica) {
         boolean slave = replica.getBrokerId() != group.getMaster();
         Map<String, @Nullable Object> fields = REPLICA.fields(replica);
+        fields.put("alive", isLivenessKnown(group) ? replica.getAlive() : null);
         fields.put("role", roleOf(group, replica));
         fields.put("inSync", group.getSyncStateSetList().contains(replica.getBrokerId()));
         fields.putAll(LAG.fields(slave ? replica.getLag() : SlaveLag.getDefaultInstance()));

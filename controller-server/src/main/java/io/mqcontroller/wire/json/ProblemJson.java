@@ -3,12 +3,18 @@ package io.mqcontroller.wire.json;
 import io.mqcontroller.proto.controller.ElectionPause;
 import io.mqcontroller.proto.controller.GroupProblem;
 import io.mqcontroller.proto.controller.GroupProblems;
+import io.mqcontroller.proto.controller.MentionedReplica;
 import io.mqcontroller.proto.controller.ProblemStep;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Lists where the JSON of problems and pauses differs from their messages. */
 public final class ProblemJson {
     private static final JsonView<ProblemStep> STEP =
             JsonView.of(ProblemStep.getDefaultInstance()).nullIfEmpty("command", "risk");
+
+    private static final JsonView<MentionedReplica> REPLICA =
+            JsonView.of(MentionedReplica.getDefaultInstance()).rename("brokerId", "id");
 
     public static final JsonView<GroupProblem> PROBLEM = JsonView.of(GroupProblem.getDefaultInstance())
             .group("group", GroupProblem::getGroup)
@@ -25,4 +31,12 @@ public final class ProblemJson {
             .time("untilWallMs", "until");
 
     private ProblemJson() {}
+
+    /** A problem with the replicas of which its text speaks. */
+    static Map<String, @Nullable Object> withReplicas(GroupProblem problem) {
+        Map<String, @Nullable Object> fields = PROBLEM.fields(problem);
+        fields.put("master", problem.getMaster() == 0 ? null : problem.getMaster());
+        fields.put("replicas", REPLICA.fields(problem.getReplicasList()));
+        return fields;
+    }
 }

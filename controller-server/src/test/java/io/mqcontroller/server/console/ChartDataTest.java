@@ -3,35 +3,42 @@ package io.mqcontroller.server.console;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mqcontroller.controller.api.ControllerView;
-import io.mqcontroller.controller.api.GroupSends;
-import io.mqcontroller.controller.reports.BrokersReport;
-import io.mqcontroller.controller.reports.ProblemReport;
 import io.mqcontroller.controller.state.GroupKey;
-import io.mqcontroller.controller.state.GroupProblem.Reason;
-import io.mqcontroller.proto.controller.GroupProblems;
+import io.mqcontroller.proto.controller.ChartSample;
 import io.mqcontroller.proto.controller.SendCounts;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
 @NullMarked
 class ChartDataTest {
-    private static final GroupKey ONE = ShownCluster.group(1);
-    private static final GroupKey OTHER = ShownCluster.group(2);
+    private static final GroupKey ONE = ShownCluster.key("one");
+    private static final GroupKey OTHER = ShownCluster.key("other");
 
     @Test
-    void aFollowerDoesNotTakeFailingSendsForAMissingMaster() {
-        ProblemReport problems = new ProblemReport(
-                GroupProblems.newBuilder().setCritical(2).build(),
-                Map.of(
-                        ONE,
-                        new ProblemReport.Noted(Reason.SENDS_FAIL, 0),
-                        OTHER,
-                        new ProblemReport.Noted(Reason.NO_MASTER, 0)));
-        BrokersReport told = new BrokersReport(Map.of(), problems, 0, 0);
-        assertEquals(1, Sample.of(ControllerView.EMPTY, Optional.of(told), 0).groupsWithoutMaster());
+    void theLeadersSamplesReplaceAFollowersUnknownOnesAndLeaveTheGapAfterThem() {
+        ClusterCharts charts = new ClusterCharts();
+        charts.add(ControllerView.EMPTY, 2_100);
+        charts.add(ControllerView.EMPTY, 4_100);
+        assertEquals(0, charts.lastKnownWallMs());
+
+        for (long atWallMs : List.of(1_000L, 3_000L, 5_000L)) {
+            charts.add(ChartSample.newBuilder()
+                    .setAtWallMs(atWallMs)
+                    .setReplicasDead(2)
+                    .build());
+        }
+        // The first of these comes from a clock that is behind the leader's.
+        charts.add(ControllerView.EMPTY, 4_500);
+        charts.add(ControllerView.EMPTY, 6_500);
+
+        assertEquals(5_000, charts.lastKnownWallMs());
+        assertEquals(
+                List.of("3000: 2", "5000: 2", "6500: -1"),
+                charts.after(1_000).stream()
+                        .map(sample -> sample.getAtWallMs() + ": " + sample.getReplicasDead())
+                        .toList());
     }
 
     @Test
@@ -43,9 +50,9 @@ class ChartDataTest {
                 .setInvalid(90)
                 .build();
         SendHistory history = new SendHistory(2);
-        history.add(List.of(new GroupSends(ONE, counts)), 1);
-        history.add(List.of(new GroupSends(ONE, counts)), 2);
-        history.add(List.of(new GroupSends(OTHER, counts)), 3);
-        assertEquals(List.of(new SendHistory.Rates(2, 5, 2)), history.of(ONE));
+        history.add(Map.of(ONE, counts), 1);
+        history.add(Map.of(ONE, counts), 2);
+        history.add(Map.of(OTHER, counts), 3);
+        assertEquals(List.of(new SendHistory.Rates(ONE, 2, 5, 2)), history.of(ONE));
     }
 }

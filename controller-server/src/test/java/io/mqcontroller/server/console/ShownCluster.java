@@ -1,35 +1,33 @@
 package io.mqcontroller.server.console;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.TextFormat;
+import io.mqcontroller.controller.api.AgentsView;
+import io.mqcontroller.controller.api.ClusterTotals;
 import io.mqcontroller.controller.api.ControllerView;
-import io.mqcontroller.controller.api.GroupsOverview;
-import io.mqcontroller.controller.api.GroupsOverview.Life;
-import io.mqcontroller.controller.history.EventCause;
+import io.mqcontroller.controller.api.WaitingHost;
 import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.controller.history.OperatorActions;
-import io.mqcontroller.controller.reports.BrokersReport;
-import io.mqcontroller.controller.reports.ProblemReporter;
 import io.mqcontroller.controller.reports.StateMessages;
-import io.mqcontroller.controller.state.BrokerGroup;
-import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ClusterMetadata;
-import io.mqcontroller.controller.state.ElectionReason;
 import io.mqcontroller.controller.state.GroupKey;
-import io.mqcontroller.controller.state.MetadataRecord;
-import io.mqcontroller.controller.state.SyncStateSet;
-import io.mqcontroller.controller.state.Tombstone;
-import io.mqcontroller.proto.controller.Event;
-import io.mqcontroller.proto.controller.EventKind;
-import io.mqcontroller.proto.controller.GroupsReply;
-import io.mqcontroller.proto.controller.GroupsRequest;
+import io.mqcontroller.proto.controller.GroupProblems;
+import io.mqcontroller.proto.controller.GroupStatus;
+import io.mqcontroller.proto.controller.QuorumSurvival;
 import io.mqcontroller.raft.core.Configuration;
 import io.mqcontroller.raft.core.LogPosition;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.core.RaftStatus;
+import io.mqcontroller.raft.core.RaftStatus.FollowerStatus;
 import io.mqcontroller.raft.core.RoleName;
 import io.mqcontroller.raft.core.StoreHealth;
 import io.mqcontroller.raft.transport.EventLoops;
+import io.mqcontroller.raft.transport.PeerCalls;
 import io.mqcontroller.server.access.AccessControl;
+import io.mqcontroller.server.http.HealthCheck;
 import io.mqcontroller.server.http.HttpServer;
+import io.mqcontroller.server.members.LeaderCalls;
+import io.mqcontroller.server.port.ControllerMembers;
 import io.mqcontroller.server.remoting.FakeControllerService;
 import java.io.IOException;
 import java.util.List;
@@ -37,179 +35,171 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
-/** A console over sockets, with a fake controller behind it. */
+/** Serves the console of the controller n0 over sockets, with given statuses and a fake controller behind it. */
 final class ShownCluster implements AutoCloseable {
     static final NodeId SELF = new NodeId("n0");
-    private static final long TERM = 7;
+    static final NodeId OTHER = new NodeId("n1");
+    static final long VIEW_AGE_MS = 420;
+    private static final NodeId SILENT = new NodeId("n2");
 
     final FakeControllerService service = new FakeControllerService();
-    final EventHistory history = service.history;
-    private final EventLoops loops = EventLoops.start("console-test", 1);
-    private final Console console;
-    private final HttpServer server;
-    private ClusterMetadata metadata = ClusterMetadata.EMPTY;
-    private final SortedMap<GroupKey, SortedMap<BrokerId, Life>> lives = new TreeMap<>();
-    private boolean leading = true;
-    private long index;
+    final EventHistory history = new EventHistory(2_000);
 
-    /** One that only reads. */
+    /** The drains that were sent to another leader. Every call ends with {@link #failure}. */
+    final AtomicInteger forwarded = new AtomicInteger();
+
+    volatile PeerCalls.Failure failure = PeerCalls.Failure.UNREACHABLE;
+    volatile Optional<NodeId> leader = Optional.of(SELF);
+    volatile long term = 7;
+    volatile Optional<QuorumSurvival> quorum = Optional.empty();
+    volatile List<WaitingHost> waiting = List.of();
+
+    private final EventLoops loops = EventLoops.start("console-test", 1);
+    private final ConsoleApi api;
+    private final HttpServer server;
+    private volatile SortedMap<GroupKey, GroupStatus> groups = new TreeMap<>();
+
+    /** A read-only console. */
     ShownCluster() throws IOException {
         this(Optional.empty(), System::nanoTime);
     }
 
     ShownCluster(Optional<PasswordHash> password, LongSupplier nanos) throws IOException {
-        console = Console.start(
-                new ConsoleSources(
-                        "shown",
-                        "1.2.3",
-                        ShownCluster::status,
-                        TreeMap::new,
-                        new NoOthers(),
-                        () -> ControllerView.EMPTY,
-                        () -> CompletableFuture.completedFuture(overview()),
-                        new ProblemReporter(() -> ControllerView.EMPTY, group -> false, System::currentTimeMillis),
-                        history,
-                        List.of(),
-                        service,
-                        new OperatorActions(SELF, service)),
-                password,
-                AccessControl.open(),
-                nanos);
-        server = HttpServer.start("127.0.0.1", 0, loops, console.site());
+        api = new ConsoleApi(new ConsoleSources(
+                "1.2.3",
+                new ControllerMembers("shown", "shown", new TreeMap<>(Map.of(SELF, "c0:9878")), this::status),
+                new LeaderCalls(new Peers(), () -> leader.filter(OTHER::equals)),
+                this::view,
+                () -> VIEW_AGE_MS,
+                () -> quorum,
+                history,
+                List.of(
+                        new HealthCheck("passing", Optional::empty),
+                        new HealthCheck("disk", () -> Optional.of("is full"))),
+                service,
+                new OperatorActions(SELF, service)));
+        server =
+                HttpServer.start("127.0.0.1", 0, loops, new Console(api, password, AccessControl.open(), nanos).site());
     }
 
-    /** None of them answers. */
-    private static final class NoOthers implements OtherControllers {
+    private final class Peers implements PeerCalls {
         @Override
-        public String leaderUrl() {
-            return "";
+        public CompletionStage<Result> call(NodeId to, ByteString request, long timeoutMs) {
+            forwarded.addAndGet(request.toStringUtf8().contains("drain") ? 1 : 0);
+            return CompletableFuture.completedFuture(failure);
         }
 
         @Override
-        public Map<NodeId, Boolean> answering() {
-            return Map.of();
-        }
+        public void serve(Service served) {}
 
         @Override
-        public CompletionStage<Optional<BrokersReport>> brokers() {
-            return CompletableFuture.completedFuture(Optional.empty());
+        public Optional<Boolean> responds(NodeId member) {
+            return Optional.of(!member.equals(SILENT));
         }
-
-        @Override
-        public CompletionStage<Optional<GroupsReply>> groups(GroupsRequest request) {
-            return CompletableFuture.completedFuture(Optional.empty());
-        }
-    }
-
-    /** What is told to have happened, the oldest first. */
-    List<Event> told() {
-        return history.all();
     }
 
     int port() {
         return server.port();
     }
 
-    static GroupKey group(int number) {
-        return new GroupKey("DefaultCluster", String.format("broker-%05d", number));
+    static GroupKey key(String name) {
+        return new GroupKey("C", name);
     }
 
-    /** Three replicas that are alive and in sync; 1 is master. */
-    synchronized void addGroup(GroupKey key) {
-        metadata = metadata.replay(new MetadataRecord.GroupCreated(key, 1, 0, 0));
-        SortedMap<BrokerId, Life> alive = new TreeMap<>();
-        TreeSet<BrokerId> ids = new TreeSet<>();
-        for (long value = 1; value <= 3; value++) {
-            BrokerId id = new BrokerId(value);
-            ids.add(id);
-            alive.put(id, new Life(true, 0, 0, ""));
-            metadata = metadata.replay(
-                    new MetadataRecord.ReplicaAdded(key, id, "10.0.0." + value + ":10911", "x", value + 1, true));
+    /** Three live replicas with the agent on the machines 10.0.0.1 to 10.0.0.3, all in sync; 1 is the master. */
+    static GroupStatus.Builder healthy(String name) {
+        GroupStatus.Builder group = GroupStatus.newBuilder()
+                .setGroup(StateMessages.of(key(name)))
+                .setState("ok")
+                .setCondition("ok")
+                .setMaster(1)
+                .setMasterEpoch(1)
+                .setSyncStateSetEpoch(3);
+        group.getAssessmentBuilder().setAcceptsWrites(true);
+        for (long id = 1; id <= 3; id++) {
+            group.addSyncStateSet(id)
+                    .addReplicasBuilder()
+                    .setBrokerId(id)
+                    .setAddress("10.0.0." + id + ":10911")
+                    .setAgent(true)
+                    .setAlive(true)
+                    .setSwitchoverTarget(id != 1)
+                    .getRoughLagBuilder()
+                    .setMs(0)
+                    .setBytes(0);
         }
-        lives.put(key, alive);
-        metadata = metadata.replay(new MetadataRecord.MasterChanged(
-                key, Optional.of(new BrokerId(1)), 1, new SyncStateSet(ids, 1), ElectionReason.FIRST, false));
+        return group;
     }
 
-    synchronized void setLife(GroupKey key, long id, Life life) {
-        lives.get(key).put(new BrokerId(id), life);
+    /** A {@link #healthy} group with further fields in protobuf's text format. */
+    static GroupStatus.Builder group(String name, String fields) throws TextFormat.ParseException {
+        return healthy(name).mergeFrom(TextFormat.parse(fields, GroupStatus.class));
     }
 
-    /** Another master, under the next epoch, with an event. */
-    void elect(GroupKey key, long master) {
-        BrokerGroup before;
-        BrokerGroup after;
-        synchronized (this) {
-            BrokerGroup group = metadata.group(key).orElseThrow();
-            before = group;
-            BrokerId elected = new BrokerId(master);
-            metadata = metadata.replay(new MetadataRecord.MasterChanged(
-                    key,
-                    Optional.of(elected),
-                    group.masterEpoch() + 1,
-                    group.syncStateSet().shrunkTo(elected),
-                    ElectionReason.MASTER_DEAD,
-                    false));
-            group = metadata.group(key).orElseThrow();
-            after = group;
-            index++;
-        }
-        history.add(EventCause.MASTER_DEAD
-                .event(EventKind.MASTER_CHANGED)
-                .setIndex(index)
-                .setTerm(TERM)
-                .setGroup(StateMessages.of(key))
-                .setMasterBefore(StateMessages.id(before.master()))
-                .setMaster(master)
-                .setMasterEpoch(after.masterEpoch())
-                .addInputs("2: alive")
-                .setDurationMs(12)
-                .build());
+    void show(GroupStatus.Builder... statuses) {
+        change(next -> Stream.of(statuses)
+                .forEach(status -> next.put(StateMessages.keyOf(status.getGroup()), status.build())));
     }
 
-    synchronized void replay(MetadataRecord record) {
-        metadata = metadata.replay(record);
+    void change(Consumer<SortedMap<GroupKey, GroupStatus>> change) {
+        SortedMap<GroupKey, GroupStatus> next = new TreeMap<>(groups);
+        change.accept(next);
+        groups = next;
     }
 
-    synchronized void remove(GroupKey key) {
-        lives.remove(key);
-        metadata = metadata.replay(new MetadataRecord.GroupRemoved(key, new Tombstone(9, 9, 9)));
+    private boolean leads() {
+        return leader.equals(Optional.of(SELF));
     }
 
-    synchronized void stopLeading() {
-        leading = false;
+    private ControllerView view() {
+        return new ControllerView(
+                        ClusterMetadata.EMPTY,
+                        leads(),
+                        leads() ? term : 0,
+                        leader,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        AgentsView.NONE,
+                        io.mqcontroller.controller.api.GroupProblems.NONE,
+                        waiting)
+                .with(groups, Stream::empty, GroupProblems.getDefaultInstance(), ClusterTotals.NONE, Map.of());
     }
 
-    private synchronized GroupsOverview overview() {
-        SortedMap<GroupKey, SortedMap<BrokerId, Life>> known = new TreeMap<>();
-        if (leading) {
-            lives.forEach((key, of) -> known.put(key, new TreeMap<>(of)));
-        }
-        return new GroupsOverview(metadata, leading, TERM, Optional.of(SELF), known);
-    }
-
-    private static RaftStatus status() {
-        LogPosition last = new LogPosition(TERM, 100);
+    private RaftStatus status() {
+        List<FollowerStatus> followers = List.of(
+                new FollowerStatus(OTHER, 94, 95, 1, 1, 8, false),
+                new FollowerStatus(SILENT, 55, 56, 0, Long.MIN_VALUE, 9, true));
         return new RaftStatus(
                 SELF,
-                RoleName.LEADER,
-                true,
-                TERM,
-                Optional.of(SELF),
+                leads() ? RoleName.LEADER : RoleName.FOLLOWER,
+                leads(),
+                term,
+                leader,
                 100,
                 100,
-                last,
+                new LogPosition(term, 100),
                 100,
                 new LogPosition(0, 0),
                 0,
-                List.of(),
+                leads() ? followers : List.of(),
                 StoreHealth.SOUND,
-                Configuration.ofVoters(List.of(SELF, new NodeId("n1"), new NodeId("n2"))),
+                Configuration.ofVoters(List.of(SELF, OTHER, SILENT)),
                 1,
                 true);
     }
@@ -217,7 +207,7 @@ final class ShownCluster implements AutoCloseable {
     @Override
     public void close() {
         server.close();
-        console.close();
+        api.close();
         loops.close();
     }
 }

@@ -10,7 +10,6 @@ import io.mqcontroller.controller.api.ControllerService.ElectMaster;
 import io.mqcontroller.controller.api.ControllerService.SwitchOver;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.state.BrokerId;
-import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.server.remoting.FakeControllerService;
 import java.io.IOException;
@@ -34,11 +33,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Tests signing in, and the protection of actions against other sites. */
 @Tag("nightly")
 class SignInTest {
-    private static final String REPLICA = "{\"cluster\":\"C\",\"name\":\"b\",\"broker\":2}";
+    private static final String REPLICA = "{\"cluster\":\"C\",\"group\":\"b\",\"replica\":2}";
     private static final String RIGHT = "{\"password\":\"correct horse\"}";
 
     @TempDir
@@ -63,8 +63,9 @@ class SignInTest {
     @Test
     void aSignedInOperatorMayActUntilTheSessionEnds() throws Exception {
         assertEquals(
-                "{\"possible\":true,\"signedIn\":false,\"names\":false,\"operator\":false}",
-                get("/api/v1/session", "").body());
+                Browser.json(
+                        "{'possible':true,'names':false,'signedIn':false,'user':null,'role':null,'operator':false}"),
+                session(""));
         assertEquals(401, post("/api/v1/switch-over", REPLICA, "").statusCode());
 
         HttpResponse<String> signedIn = post("/api/v1/session", RIGHT, "");
@@ -73,8 +74,9 @@ class SignInTest {
         assertTrue(set.endsWith("; Path=/; HttpOnly; SameSite=Strict; Max-Age=28800"), set);
         String cookie = set.substring(0, set.indexOf(';'));
         assertEquals(
-                "{\"possible\":true,\"signedIn\":true,\"names\":false,\"operator\":true}",
-                get("/api/v1/session", cookie).body());
+                Browser.json(
+                        "{'possible':true,'names':false,'signedIn':true,'user':null,'role':'operator','operator':true}"),
+                session(cookie));
 
         HttpResponse<String> switched = post("/api/v1/switch-over", REPLICA, "other=1; " + cookie);
         assertEquals(200, switched.statusCode(), switched.body());
@@ -107,30 +109,31 @@ class SignInTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"sign-out", "next sign-in", "idle time", "longest time"})
-    void aStreamEndsWithItsSession(String cause) throws Exception {
+    void theNextPollTellsThatTheSessionHasEnded(String cause) throws Exception {
         String cookie = signIn();
-        try (EventStream events = new EventStream(cluster.port(), "", "", cookie)) {
-            events.next("reset");
-            switch (cause) {
-                case "sign-out" -> send(request("/api/v1/session", cookie).DELETE());
-                case "next sign-in" -> post("/api/v1/session", RIGHT, cookie);
-                case "idle time" -> {
-                    // Neither events nor the page's checks of its session are activity.
-                    nanos.addAndGet(TimeUnit.MINUTES.toNanos(29));
-                    events.next("sample");
-                    assertTrue(get("/api/v1/session", cookie).body().contains("\"signedIn\":true"));
-                    nanos.addAndGet(TimeUnit.MINUTES.toNanos(2));
+        switch (cause) {
+            case "sign-out" -> send(request("/api/v1/session", cookie).DELETE());
+            case "next sign-in" -> post("/api/v1/session", RIGHT, cookie);
+            case "idle time" -> {
+                // Neither polls nor the page's checks of its session are activity.
+                nanos.addAndGet(TimeUnit.MINUTES.toNanos(29));
+                for (String route : List.of("state", "places", "group?cluster=C&group=b", "session")) {
+                    assertTrue(get("/api/v1/" + route, cookie).body().contains("\"signedIn\":true"), route);
                 }
-                default -> {
-                    for (int minutes = 0; minutes <= 8 * 60; minutes += 20) {
-                        assertEquals(
-                                200, post("/api/v1/undrain", REPLICA, cookie).statusCode());
-                        nanos.addAndGet(TimeUnit.MINUTES.toNanos(20));
-                    }
+                nanos.addAndGet(TimeUnit.MINUTES.toNanos(2));
+            }
+            default -> {
+                for (int minutes = 0; minutes <= 8 * 60; minutes += 20) {
+                    assertTrue(get("/api/v1/state?active=1", cookie).body().contains("\"signedIn\":true"));
+                    nanos.addAndGet(TimeUnit.MINUTES.toNanos(20));
                 }
             }
-            events.awaitEnd();
         }
+        assertTrue(get("/api/v1/state?active=1", cookie).body().contains("\"signedIn\":false"));
+    }
+
+    private JsonNode session(String cookie) throws Exception {
+        return Browser.json(get("/api/v1/session", cookie).body()).get("session");
     }
 
     @Test
@@ -166,21 +169,17 @@ class SignInTest {
     }
 
     @Test
-    void aMachineIsDrainedAndThatIsPartOfTheHistory() throws Exception {
+    void aMachineIsDrainedInTheNameOfTheBrowsersAddress() throws Exception {
         String cookie = signIn();
         HttpResponse<String> drained = post("/api/v1/drain", "{\"machine\":\"10.0.0.1\"}", cookie);
-        assertEquals(
-                "{\"message\":\"1 replica is drained; 1 is still a master and will be switched over\"}",
-                drained.body());
+        assertEquals("DRAINED", Browser.json(drained.body()).at("/data/code").asString());
         Drain asked = (Drain) cluster.service.calls.get(0);
         assertEquals("10.0.0.1", asked.machine());
-        Event told = cluster.told().getFirst();
-        assertEquals("drain machine 10.0.0.1", told.getWhat());
-        assertTrue(told.getAskedBy().startsWith("127.0.0.1:"), told.getAskedBy());
+        assertTrue(cluster.service.author.startsWith("127.0.0.1:"), cluster.service.author);
 
         assertEquals(
                 400,
-                post("/api/v1/drain", "{\"machine\":\"a\",\"cluster\":\"C\",\"name\":\"b\"}", cookie)
+                post("/api/v1/drain", "{\"machine\":\"a\",\"cluster\":\"C\",\"group\":\"b\"}", cookie)
                         .statusCode());
         assertEquals(
                 400, post("/api/v1/switch-over", "{\"machine\":\"a\"}", cookie).statusCode());
@@ -190,8 +189,10 @@ class SignInTest {
     @Test
     void aMasterIsElectedOnlyWhereNoneIsAlive() throws Exception {
         String cookie = signIn();
-        HttpResponse<String> elected = post("/api/v1/elect", "{\"cluster\":\"C\",\"name\":\"b\"}", cookie);
-        assertEquals("{\"message\":\"broker 1 is now the master, under epoch 4\"}", elected.body());
+        HttpResponse<String> elected = post("/api/v1/elect", "{\"cluster\":\"C\",\"group\":\"b\"}", cookie);
+        assertEquals(
+                "broker 1 is now the master, under epoch 4",
+                Browser.json(elected.body()).at("/data/text").asString());
         ElectMaster best = (ElectMaster) cluster.service.calls.get(1);
         assertFalse(best.designate());
         assertEquals(200, post("/api/v1/elect", REPLICA, cookie).statusCode());
@@ -205,7 +206,7 @@ class SignInTest {
         HttpResponse<String> refused = post("/api/v1/elect", REPLICA, cookie);
         assertEquals(409, refused.statusCode(), refused.body());
         assertEquals(5, cluster.service.calls.size());
-        assertEquals(400, post("/api/v1/elect", "{\"name\":\"b\"}", cookie).statusCode());
+        assertEquals(400, post("/api/v1/elect", "{\"group\":\"b\"}", cookie).statusCode());
     }
 
     private String signIn() throws Exception {
@@ -244,7 +245,7 @@ class SignInTest {
         assertEquals(405, get("/api/v1/switch-over", cookie).statusCode());
         assertEquals(
                 400,
-                post("/api/v1/switch-over", "{\"cluster\":\"C\",\"name\":\"b\",\"broker\":\"-1\"}", cookie)
+                post("/api/v1/switch-over", "{\"cluster\":\"C\",\"group\":\"b\",\"replica\":\"-1\"}", cookie)
                         .statusCode());
         assertEquals(List.of(), cluster.service.calls);
     }
@@ -254,12 +255,10 @@ class SignInTest {
         try (ShownCluster readOnly = new ShownCluster()) {
             cluster.close();
             cluster = readOnly;
-            assertEquals(
-                    "{\"possible\":false,\"signedIn\":false,\"names\":false,\"operator\":false}",
-                    get("/api/v1/session", "").body());
+            assertFalse(session("").get("possible").asBoolean());
             assertEquals(403, post("/api/v1/session", RIGHT, "").statusCode());
-            for (String action : List.of("switch-over", "drain", "undrain", "elect")) {
-                assertEquals(404, post("/api/v1/" + action, REPLICA, "").statusCode(), action);
+            for (String action : List.of("switch-over", "drain", "undrain", "elect", "pause", "resume")) {
+                assertEquals(403, post("/api/v1/" + action, REPLICA, "").statusCode(), action);
             }
         }
     }

@@ -176,8 +176,8 @@ class AgentsOverSocketsTest {
             ok(agent.call(broker.register()));
             ok(agent.call(broker.heartbeat(0, AckRule.WEAKER, false)));
             await().atMost(SOON)
-                    .until(() -> daemons.page(follower, "/api/v1/state").contains("\"agent\":true,\"alive\":true"));
-            String details = daemons.page(follower, "/api/v1/group?cluster=C&name=g");
+                    .until(() -> daemons.page(follower, "/api/v1/state").contains("\"alive\":true,\"agent\":true"));
+            String details = daemons.page(follower, "/api/v1/group?cluster=C&group=g");
             assertTrue(details.contains("\"alive\":true") && details.contains("\"role\":"), details);
         }
     }

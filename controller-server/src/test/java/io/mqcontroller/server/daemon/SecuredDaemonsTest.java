@@ -132,17 +132,12 @@ class SecuredDaemonsTest {
                 RawClient bob = RawClient.as(daemons.ports.get(0), "bob", "of-bob");
                 RawClient eve = RawClient.as(daemons.ports.get(0), "eve", "of-eve");
                 RawClient ann = RawClient.as(daemons.ports.get(0), "ann", "of-ann");
-                RawClient events = new RawClient(daemons.httpPorts.get(0));
                 RawClient sample = RawClient.greet(daemons.ports.get(0), NodeKind.TOOL)) {
             assertEquals(StatusCode.NO_PERMISSION, sample.prove("rocketmq", "12345678"));
             assertTrue(daemons.page(0, "/readyz?verbose").contains("which is public: rocketmq"));
             int http = daemons.httpPorts.get(0);
             String cookie = signIn(http, "bob", "of-bob");
             assertTrue(http(http, "GET /api/v1/state", cookie, "").startsWith("HTTP/1.1 200"));
-
-            events.write(("GET /api/v1/events HTTP/1.1\r\nHost: 127.0.0.1\r\nCookie: " + cookie + "\r\n\r\n")
-                    .getBytes(StandardCharsets.UTF_8));
-            assertEquals("HTTP/1.1 200", new String(events.in().readNBytes(12), StandardCharsets.UTF_8));
 
             Files.writeString(users, "eve reader of-eve\nann reader of-ann\n");
             await().atMost(PATIENCE).until(() -> bob.codeOf(lookUp) == StatusCode.NO_PERMISSION);
@@ -152,9 +147,6 @@ class SecuredDaemonsTest {
             assertTrue(http(http, "GET /api/v1/state", cookie, "").startsWith("HTTP/1.1 401"));
             assertTrue(http(http, "POST /api/v1/drain", cookie, "{\"machine\":\"10.0.0.1\"}")
                     .startsWith("HTTP/1.1 401"));
-            await("the end of the event stream")
-                    .atMost(PATIENCE)
-                    .until(() -> events.in().read(new byte[1 << 16]) < 0);
         }
     }
 

@@ -237,13 +237,14 @@ final class UnauthenticatedClientsProgram {
     }
 
     private void asBrowser(int port) throws IOException {
-        for (String call :
-                List.of("state", "group", "history", "events", "switch-over", "drain", "undrain", "elect", "session")) {
-            String body = "{\"cluster\":\"C\",\"name\":\"a\",\"broker\":1,\"password\":\"" + random.nextLong() + "\"}";
+        for (String call : List.of(
+                "state", "group", "places", "switch-over", "drain", "undrain", "elect", "pause", "resume", "session")) {
+            String body = "{\"cluster\":\"C\",\"name\":\"a\",\"group\":\"a\",\"replica\":1,\"password\":\""
+                    + random.nextLong() + "\"}";
             String method = call.equals("session") ? "POST" : messages.oneOf(List.of("GET", "POST"));
             try (RawClient browser = new RawClient(port)) {
                 browser.write((method + " /api/v1/" + call
-                                + "?cluster=C&name=a HTTP/1.1\r\nHost: 127.0.0.1\r\nOrigin: http://127.0.0.1\r\n"
+                                + "?cluster=C&group=a HTTP/1.1\r\nHost: 127.0.0.1\r\nOrigin: http://127.0.0.1\r\n"
                                 + "Content-Type: application/json\r\nConnection: close\r\nContent-Length: "
                                 + body.length() + "\r\n\r\n" + body)
                         .getBytes(StandardCharsets.UTF_8));

@@ -168,6 +168,24 @@ class HttpServerTest {
     }
 
     @Test
+    void verboseReadinessListsWarningsApartFromFailures() {
+        HttpPage.Answer answer = new HealthPage(List.of(
+                        new HealthCheck("passing", Optional::empty),
+                        new HealthCheck("failing", () -> Optional.of("failure-message")),
+                        new HealthCheck("warning", () -> Optional.of("warning-message"), false)))
+                .answer(new HttpPage.Query("", true));
+
+        assertEquals(503, answer.status());
+        String body = new String(answer.body(), StandardCharsets.UTF_8);
+        for (String part : List.of(
+                "\"failed\":[{\"check\":\"failing\",\"message\":\"failure-message\"}]",
+                "\"warnings\":[{\"check\":\"warning\",\"message\":\"warning-message\"}]",
+                "\"passed\":[\"passing\"]")) {
+            assertTrue(body.contains(part), body);
+        }
+    }
+
+    @Test
     void aPortInUseIsNamed() {
         IOException e = org.junit.jupiter.api.Assertions.assertThrows(
                 IOException.class, () -> HttpServer.start("127.0.0.1", server.port(), loops, Map.of()));

@@ -123,7 +123,7 @@ class ForeignMachineIT {
                 () -> Rejections.assertUntrusted(
                         FOREIGN, mqadmin().run("getControllerConfig", "-a", leader().address())));
         for (ControllerNode node : cluster.controllers().nodes()) {
-            for (String path : List.of("/api/v1/state", "/api/v1/history", "/api/v1/events")) {
+            for (String path : List.of("/api/v1/state", "/api/v1/group", "/api/v1/places")) {
                 assertEquals(403, node.httpStatus(path), path);
                 Rejections.assertUntrusted(FOREIGN, node.httpError(path));
             }

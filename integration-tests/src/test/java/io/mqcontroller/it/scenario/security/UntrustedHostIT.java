@@ -104,7 +104,7 @@ class UntrustedHostIT {
             mqctl(node, "config", "set", "trustedHosts", "192.0.2.201");
             List<String> routes =
                     List.of(listing.replaceAll("(?s).*\\[|].*", "").split(", "));
-            assertTrue(routes.containsAll(List.of("/api/v1/events", "/api/v1/elect")), listing);
+            assertTrue(routes.containsAll(List.of("/api/v1/places", "/api/v1/elect")), listing);
             assertEquals(
                     new TreeSet<>(Set.of("/api/v1/session", "/healthz", "/livez", "/metrics", "/readyz")),
                     servedRoutes(node, routes));

@@ -8,6 +8,7 @@ import io.mqcontroller.mqctl.InProcessMqctl;
 import io.mqcontroller.wire.tls.CertificateFolder;
 import io.mqcontroller.wire.tls.CertifiedKey;
 import io.mqcontroller.wire.tls.ToolTls;
+import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,16 +22,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that the streams of a client with a certificate end when it is revoked. */
+/** Tests that the open connections of a client get nothing more once its certificate is revoked. */
 @Tag("nightly")
-class StreamsEndTest {
+class RevocationTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @TempDir
     Path folder;
 
     @Test
-    void aRevocationEndsTheConsolesStreamAndMqctl() throws Exception {
+    void aRevocationEndsThePollsOfTheConsoleAndOfMqctl() throws Exception {
         CertificateFolder certificates = new CertificateFolder(folder.resolve("tls"), "test", 30);
         certificates.makeIssuer();
         certificates.add("controller", "n0", Optional.of("127.0.0.1"));
@@ -45,13 +46,11 @@ class StreamsEndTest {
                         "authenticationEnabled=force",
                         "authenticationUserFile=" + users,
                         "tls.config.file=" + folder.resolve("tls/controller-n0/tls.properties"));
-                Socket events = ToolTls.context(List.of(), Optional.of(CertifiedKey.read(cert, key, Optional.empty())))
+                Socket browser = ToolTls.context(List.of(), Optional.of(CertifiedKey.read(cert, key, Optional.empty())))
                         .getSocketFactory()
                         .createSocket("127.0.0.1", daemons.httpPorts.getFirst())) {
-            events.setSoTimeout((int) PATIENCE.toMillis());
-            events.getOutputStream()
-                    .write("GET /api/v1/events HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n".getBytes(StandardCharsets.UTF_8));
-            assertEquals("HTTP/1.1 200", new String(events.getInputStream().readNBytes(12), StandardCharsets.UTF_8));
+            browser.setSoTimeout((int) PATIENCE.toMillis());
+            assertEquals("HTTP/1.1 200", poll(browser));
             FutureTask<InProcessMqctl.Result> follow = new FutureTask<>(() -> InProcessMqctl.run(
                     "--endpoints=127.0.0.1:" + daemons.ports.getFirst(),
                     "--cert=" + cert,
@@ -66,9 +65,9 @@ class StreamsEndTest {
 
                 Files.writeString(users, "#!revoked wall\n");
 
-                await("the end of the event stream")
+                await("a rejection on the same connection")
                         .atMost(PATIENCE)
-                        .until(() -> events.getInputStream().read(new byte[1 << 16]) < 0);
+                        .until(() -> poll(browser).equals("HTTP/1.1 401"));
                 InProcessMqctl.Result ended = follow.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
                 assertEquals(3, ended.exitCode(), ended.text());
                 assertTrue(ended.text().contains("revoked"), ended.text());
@@ -76,5 +75,18 @@ class StreamsEndTest {
                 mqctl.interrupt();
             }
         }
+    }
+
+    /** Returns the start of the status line. A response to HEAD ends with its headers. */
+    private static String poll(Socket browser) throws IOException {
+        browser.getOutputStream()
+                .write("HEAD /api/v1/state HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+        StringBuilder head = new StringBuilder();
+        while (head.indexOf("\r\n\r\n") < 0) {
+            int next = browser.getInputStream().read();
+            assertTrue(next >= 0, "the connection ended after " + head);
+            head.append((char) next);
+        }
+        return head.substring(0, 12);
     }
 }

@@ -1,0 +1,217 @@
+package io.mqcontroller.server.console;
+
+import io.mqcontroller.controller.api.ControllerView;
+import io.mqcontroller.controller.api.WaitingHost;
+import io.mqcontroller.controller.reports.StateMessages;
+import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.proto.controller.ChartSample;
+import io.mqcontroller.proto.controller.Event;
+import io.mqcontroller.proto.controller.GroupProblem;
+import io.mqcontroller.proto.controller.GroupProblems;
+import io.mqcontroller.proto.controller.GroupStatus;
+import io.mqcontroller.proto.controller.LostMessages;
+import io.mqcontroller.proto.controller.ReplicaStatus;
+import io.mqcontroller.proto.controller.Risk;
+import io.mqcontroller.raft.core.NodeId;
+import io.mqcontroller.raft.core.RaftStatus;
+import io.mqcontroller.raft.core.RaftStatus.FollowerStatus;
+import io.mqcontroller.wire.json.EventJson;
+import io.mqcontroller.wire.json.Fields;
+import io.mqcontroller.wire.json.GroupJson;
+import io.mqcontroller.wire.json.JsonView;
+import io.mqcontroller.wire.json.ProblemJson;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Selects and counts the fields of the console's overview. A row names its fields as {@link GroupJson} does, and omits the empty ones. */
+final class OverviewJson {
+    private static final int NAMED_PROBLEMS = 3;
+    private static final JsonView<Risk> RISK = JsonView.of(Risk.getDefaultInstance());
+
+    private OverviewJson() {}
+
+    static Map<String, @Nullable Object> name(GroupKey group) {
+        return Fields.object("cluster", group.cluster(), "group", group.brokerName());
+    }
+
+    static Map<String, @Nullable Object> row(GroupStatus group) {
+        boolean known = GroupJson.isLivenessKnown(group);
+        Map<String, @Nullable Object> row = name(StateMessages.keyOf(group.getGroup()));
+        row.put("state", group.getState());
+        row.put("condition", group.getCondition());
+        row.put("acceptsWrites", known ? group.getAssessment().getAcceptsWrites() : null);
+        row.put("master", group.getMaster() == 0 ? null : group.getMaster());
+        row.put("masterEpoch", group.getMasterEpoch());
+        row.put("syncStateSet", group.getSyncStateSetList());
+        row.put("syncStateSetEpoch", group.getSyncStateSetEpoch());
+        row.put("replicas", Fields.lazily(group.getReplicasList(), replica -> replica(group, replica, known)));
+        if (group.hasProblem()) {
+            GroupProblem problem = group.getProblem();
+            row.put(
+                    "problem",
+                    Fields.object(
+                            "code",
+                            problem.getCode(),
+                            "severity",
+                            problem.getSeverity(),
+                            "since",
+                            JsonView.time(problem.getSinceWallMs())));
+        }
+        if (group.hasLost()) {
+            row.put("lost", GroupJson.LOST.fields(group.getLost()));
+        }
+        if (group.hasPause() && !group.getPause().getAllGroups()) {
+            row.put("pause", ProblemJson.PAUSE.fields(group.getPause()));
+        }
+        if (group.hasLifecycle()) {
+            row.put("phase", GroupJson.phaseOf(group.getLifecycle()));
+        }
+        if (group.getRisksCount() > 0) {
+            row.put(
+                    "risks",
+                    Fields.lazily(
+                            group.getRisksList(),
+                            risk -> Fields.object("code", risk.getCode(), "severity", risk.getSeverity())));
+        }
+        return row;
+    }
+
+    private static Map<String, @Nullable Object> replica(GroupStatus group, ReplicaStatus replica, boolean known) {
+        Map<String, @Nullable Object> fields = Fields.object(
+                "id",
+                replica.getBrokerId(),
+                "address",
+                replica.getAddress(),
+                "alive",
+                known ? replica.getAlive() : null);
+        putIf(replica.getAgent(), fields, "agent", true);
+        putIf(replica.getDrained(), fields, "drained", true);
+        putIf(replica.getStarting(), fields, "starting", true);
+        putIf(!replica.getZone().isEmpty(), fields, "zone", replica.getZone());
+        LagHistory.Lag lag = LagHistory.Lag.of(group, replica);
+        putIf(lag.ms() > 0, fields, "lagMs", lag.ms());
+        putIf(lag.bytes() > 0, fields, "lagBytes", lag.bytes());
+        putIf(lag.bytes() < 0, fields, "lagUnknown", true);
+        return fields;
+    }
+
+    private static void putIf(boolean present, Map<String, @Nullable Object> fields, String name, Object value) {
+        if (present) {
+            fields.put(name, value);
+        }
+    }
+
+    static Map<String, @Nullable Object> event(Event event) {
+        Map<String, @Nullable Object> fields = EventJson.fields(event);
+        fields.put("id", event.getIndex() + "-" + event.getOrdinal() + "-" + event.getTerm());
+        return fields;
+    }
+
+    static List<Number> sample(ChartSample sample) {
+        return List.of(
+                sample.getAtWallMs(),
+                sample.getGroupsWithoutMaster(),
+                sample.getReplicasDead(),
+                sample.getLongestLagMs());
+    }
+
+    static Map<String, @Nullable Object> summary(ControllerView view) {
+        GroupProblems problems = view.summary();
+        GroupProblems brief = problems.toBuilder()
+                .clearWorst()
+                .addAllWorst(problems.getWorstList().subList(0, Math.min(NAMED_PROBLEMS, problems.getWorstCount())))
+                .build();
+        Map<String, Risk> risks = new TreeMap<>();
+        Map<String, Integer> groupsByRisk = new HashMap<>();
+        List<LostMessages> lost = new ArrayList<>();
+        for (GroupStatus group : view.groups().values()) {
+            group.getRisksList().forEach(risk -> risks.putIfAbsent(risk.getCode(), risk));
+            group.getRisksList().stream()
+                    .map(Risk::getCode)
+                    .distinct()
+                    .forEach(code -> groupsByRisk.merge(code, 1, Integer::sum));
+            if (group.hasLost()) {
+                lost.add(group.getLost());
+            }
+        }
+        return Fields.object(
+                "problems", ProblemJson.SUMMARY.fields(brief),
+                "pause",
+                        view.metadata()
+                                .pause()
+                                .map(StateMessages::of)
+                                .map(ProblemJson.PAUSE::fields)
+                                .orElse(null),
+                "lost", lost.isEmpty() ? null : counted(GroupJson.LOST.fields(sumOf(lost)), lost.size()),
+                "waiting", view.waiting().stream().map(OverviewJson::waiting).toList(),
+                "risks",
+                        risks.values().stream()
+                                .sorted(Comparator.comparing(
+                                        risk -> !risk.getSeverity().equals("warning")))
+                                .map(risk -> counted(RISK.fields(risk), groupsByRisk.getOrDefault(risk.getCode(), 0)))
+                                .toList());
+    }
+
+    private static Map<String, @Nullable Object> counted(Map<String, @Nullable Object> fields, int groups) {
+        fields.put("groups", groups);
+        return fields;
+    }
+
+    /** Has a number of messages only if every group has one. */
+    private static LostMessages sumOf(List<LostMessages> lost) {
+        LostMessages.Builder sum = LostMessages.newBuilder()
+                .setBytes(lost.stream().mapToLong(LostMessages::getBytes).sum())
+                .setSinceWallMs(lost.stream()
+                        .mapToLong(LostMessages::getSinceWallMs)
+                        .min()
+                        .orElseThrow());
+        if (lost.stream().allMatch(LostMessages::hasMessages)) {
+            sum.setMessages(lost.stream().mapToLong(LostMessages::getMessages).sum());
+        }
+        return sum.build();
+    }
+
+    private static Map<String, @Nullable Object> waiting(WaitingHost host) {
+        Map<String, @Nullable Object> fields = name(host.group());
+        fields.put("host", host.host());
+        fields.put("replica", host.replica().map(BrokerId::value).orElse(null));
+        fields.put("since", JsonView.time(host.sinceWallMs()));
+        fields.put("command", host.command());
+        return fields;
+    }
+
+    /** Only the leader knows how far the other controllers lag. */
+    static List<Map<String, @Nullable Object>> controllers(ConsoleSources sources) {
+        RaftStatus raft = sources.members().status().get();
+        Map<NodeId, String> addresses = sources.members().addresses();
+        List<Map<String, @Nullable Object>> controllers = new ArrayList<>();
+        for (NodeId id : raft.configuration().members().keySet()) {
+            boolean self = id.equals(raft.self());
+            Optional<FollowerStatus> follower = raft.followers().stream()
+                    .filter(each -> each.id().equals(id))
+                    .findFirst();
+            Optional<Long> reached = self ? Optional.of(raft.appliedIndex()) : follower.map(FollowerStatus::matchIndex);
+            String role = raft.configuration().isVoter(id) ? "follower" : "learner";
+            controllers.add(Fields.object(
+                    "id", id.value(),
+                    "address", addresses.getOrDefault(id, ""),
+                    "role", raft.leader().equals(Optional.of(id)) ? "leader" : role,
+                    "answers",
+                            self ? Boolean.TRUE : sources.leader().responds(id).orElse(null),
+                    "lag",
+                            reached.filter(_ -> raft.leader().isPresent())
+                                    .map(index -> Math.max(0, raft.commitIndex() - index))
+                                    .orElse(null),
+                    "receivingSnapshot",
+                            follower.map(FollowerStatus::receivingSnapshot).orElse(false)));
+        }
+        return controllers;
+    }
+}

@@ -1,0 +1,34 @@
+package io.mqcontroller.server.console;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Lists the calls of the console's API that the leader answers. */
+enum Route {
+    STATE,
+    GROUP,
+    PLACES,
+    SWITCH_OVER,
+    ELECT,
+    DRAIN,
+    UNDRAIN,
+    PAUSE,
+    RESUME;
+
+    /** The path below {@code /api/v1/}. */
+    String path() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    boolean isAction() {
+        return this != STATE && this != GROUP && this != PLACES;
+    }
+
+    /** Returns empty for a path that only a newer follower knows. */
+    static Optional<Route> at(String path) {
+        return Arrays.stream(values())
+                .filter(route -> route.path().equals(path))
+                .findFirst();
+    }
+}

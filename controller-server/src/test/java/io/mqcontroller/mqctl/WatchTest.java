@@ -130,7 +130,8 @@ class WatchTest {
                     .setGroup(GroupFixtures.GROUP)
                     .addSyncStateSet(i)
                     .setCause("operator")
-                    .setAskedBy("192.168.100.200:41812");
+                    .setAskedBy("192.168.100.200:41812")
+                    .setSourceHost("192.168.100.200");
         }
         try (CtlHarness small = new CtlHarness(request -> request.getOperator().hasEvents()
                 ? GroupFixtures.ok().setOperator(OperatorReply.newBuilder().setEvents(events))

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.runtime;
 import io.mqcontroller.agent.core.AgentCore;
 import io.mqcontroller.agent.core.AgentEvent;
 import io.mqcontroller.agent.core.AgentKeys;
+import io.mqcontroller.agent.core.AgentState;
 import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.core.BrokerReport;
 import io.mqcontroller.agent.core.Identity;
@@ -36,6 +37,8 @@ public final class BrokerAgent {
 
     /** Limit of the mailbox: an agent that is so far behind has other troubles than those it would be told of. */
     private static final int MAX_MAIL = 10_000;
+
+    private static final long ANNOUNCE_STOP_MS = 200;
 
     private final AgentConfig config;
     private final BrokerReplica replica;
@@ -202,6 +205,7 @@ public final class BrokerAgent {
      * {@code withinMs}. The broker goes on copying or serving reads; writes are over for this process.
      */
     public void resign(long withinMs) {
+        announceStop();
         tell(new AgentEvent.StopRequested());
         try {
             if (!stopped.await(withinMs, TimeUnit.MILLISECONDS)) {
@@ -211,6 +215,18 @@ public final class BrokerAgent {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** A slave closes its connection immediately afterwards, so it waits a moment. A broker without a role may be a rejected copy. */
+    private void announceStop() {
+        AgentStatus now = status;
+        if (now != null && (now.state() == AgentState.MASTER || now.state() == AgentState.SLAVE)) {
+            try {
+                link.announceStop(now.brokerId(), now.state() == AgentState.SLAVE ? ANNOUNCE_STOP_MS : 0);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 

@@ -14,6 +14,8 @@ import io.mqcontroller.proto.controller.AgentRole;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.AlterSyncStateSetRequest;
 import io.mqcontroller.proto.controller.ApplyBrokerIdRequest;
+import io.mqcontroller.proto.controller.BrokerEnd;
+import io.mqcontroller.proto.controller.BrokerEndedRequest;
 import io.mqcontroller.proto.controller.Candidacy;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ClientHello;
@@ -92,6 +94,17 @@ public final class ControllerCodec {
                         .setProtocolVersion(PROTOCOL_VERSION)
                         .setKind(NodeKind.AGENT)
                         .setSoftwareVersion(softwareVersion))
+                .build();
+    }
+
+    /** Announces a graceful stop. It has no epoch, so that it ends no lease. */
+    ClientFrame stops(long requestId, long brokerId) {
+        return ClientFrame.newBuilder()
+                .setRequestId(requestId)
+                .setBrokerEnded(BrokerEndedRequest.newBuilder()
+                        .setGroup(group)
+                        .setBrokerId(brokerId)
+                        .setObserved(BrokerEnd.BROKER_STOPS))
                 .build();
     }
 

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -19,6 +21,9 @@ import java.util.function.Consumer;
  * On the agent's thread, but for {@link Incoming}.
  */
 final class ControllerLink implements AutoCloseable {
+    /** Number of the request that announces a stop; the core's numbers never get there. */
+    private static final long STOP = ControllerConnection.PROOF - 1;
+
     private final ControllerCodec codec;
     private final BrokerReplica replica;
     private final ControllerAccess access;
@@ -26,6 +31,8 @@ final class ControllerLink implements AutoCloseable {
     private final Consumer<AgentEvent> mailbox;
     /** By number. Mostly one; beside it there may be one to a leader that has not answered in time. */
     private final Map<Long, ControllerConnection> open = new ConcurrentHashMap<>();
+
+    private final CountDownLatch stopAnswered = new CountDownLatch(1);
 
     private volatile Optional<TruncationHandler> truncations = Optional.empty();
     private volatile Consumer<List<String>> trustedRanges = _ -> {};
@@ -86,6 +93,14 @@ final class ControllerLink implements AutoCloseable {
         send(action.connection(), frame);
     }
 
+    /** Tells the leader that the broker stops gracefully, for its events, and waits this long for the response. Any thread. */
+    void announceStop(long brokerId, long waitMs) throws InterruptedException {
+        open.values().forEach(connection -> connection.send(codec.stops(STOP, brokerId)));
+        if (!open.isEmpty()) {
+            var _ = stopAnswered.await(waitMs, TimeUnit.MILLISECONDS);
+        }
+    }
+
     /** Any thread. */
     private void send(long number, ClientFrame frame) {
         ControllerConnection connection = open.get(number);
@@ -133,6 +148,8 @@ final class ControllerLink implements AutoCloseable {
                             "controller " + node + " rejects this broker's innerClientAuthenticationCredentials: "
                                     + frame.getStatus().getMessage());
                 }
+            } else if (frame.getRequestId() == STOP) {
+                stopAnswered.countDown();
             } else if (frame.getRequestId() != 0) {
                 if (frame.getHeartbeat().hasLogOrder()) {
                     replica.compareLog(frame.getHeartbeat().getLogOrder());

@@ -9,6 +9,8 @@ import io.mqcontroller.agent.core.AgentState;
 import io.mqcontroller.agent.core.replica.MasterRole;
 import io.mqcontroller.agent.core.replica.SlaveRole;
 import io.mqcontroller.proto.controller.AgentRole;
+import io.mqcontroller.proto.controller.BrokerEnd;
+import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.HeartbeatRequest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -197,6 +199,18 @@ class BrokerAgentTest {
         assertEquals(WritePermit.REFUSED, permit.enter());
         assertTrue(controller.heartbeats().stream()
                 .anyMatch(heartbeat -> heartbeat.getResigns() && heartbeat.getRole() != AgentRole.SLAVE));
+    }
+
+    @Test
+    void aSlaveAnnouncesItsStopWithoutAnEpoch() throws IOException {
+        startAgent(controller.address());
+        awaitWritable();
+        electOther();
+        awaitThat(() -> agent.status().state() == AgentState.SLAVE);
+        agent.resign(3_000);
+        awaitThat(() -> controller.requests(ClientFrame.KindCase.BROKER_ENDED).stream()
+                .map(ClientFrame::getBrokerEnded)
+                .anyMatch(end -> end.getObserved() == BrokerEnd.BROKER_STOPS && end.getMasterEpoch() == 0));
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.controller.decide.InSyncFirstPolicy;
 import io.mqcontroller.controller.decide.Quorum;
 import io.mqcontroller.controller.decide.UncleanPolicy;
+import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.loop.ControllerCore;
 import io.mqcontroller.controller.loop.ControllerEvent;
@@ -154,7 +155,8 @@ final class SimController extends SimProcess
                         : new InSyncFirstPolicy(),
                 this,
                 this,
-                event -> {},
+                // Notes decide nothing, and would only shift the random delays of recorded seeds.
+                new EventHistory(0),
                 this::nowMs);
         service = new LoopService(this);
         tick();

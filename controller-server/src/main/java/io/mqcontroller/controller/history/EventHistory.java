@@ -12,9 +12,11 @@ import io.mqcontroller.proto.controller.SavedHistory;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -28,6 +30,7 @@ import java.util.stream.Stream;
  */
 public final class EventHistory {
     private static final int DEFAULT_LIMIT = 500;
+    private static final Set<EventKind> CONDITIONS = EnumSet.range(EventKind.REPLICA_DOWN, EventKind.MESSAGES_DELETED);
 
     private final int capacity;
     private final Deque<Slot> setChanges = new ArrayDeque<>();
@@ -99,11 +102,15 @@ public final class EventHistory {
     }
 
     private static boolean isCondition(EventKind kind) {
-        return kind.compareTo(EventKind.REPLICA_DOWN) >= 0 && kind.compareTo(EventKind.MESSAGES_DELETED) <= 0;
+        return CONDITIONS.contains(kind);
     }
 
     private void forget(Slot slot) {
-        byGroup.computeIfPresent(slot.group, (_, slots) -> slots.remove(slot) && slots.isEmpty() ? null : slots);
+        Deque<Slot> slots = Objects.requireNonNull(byGroup.get(slot.group));
+        slots.remove(slot);
+        if (slots.isEmpty()) {
+            byGroup.remove(slot.group);
+        }
     }
 
     private void amend(long index, Event amendment) {

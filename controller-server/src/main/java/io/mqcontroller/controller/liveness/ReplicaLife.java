@@ -18,6 +18,9 @@ final class ReplicaLife {
     /** A heartbeat that was under way may arrive this long after the end of its process. */
     static final long IN_FLIGHT_MS = 250;
 
+    /** A broker that stops gracefully may send heartbeats for this long. */
+    private static final long STOP_MS = 60_000;
+
     final ReplicaKey key;
     final List<Path> paths = new ArrayList<>(3);
     String address = "";
@@ -112,9 +115,8 @@ final class ReplicaLife {
 
     /** A later heartbeat disproves an exit or a hang, but a broker that stops still sends some. */
     Optional<Observed> reportedEnd() {
-        boolean holds = end != null
-                && endAtMs >= presumedMs
-                && (end == Observed.STOPPED || endAtMs + IN_FLIGHT_MS >= heardAtMs);
+        long graceMs = end == Observed.STOPPED ? STOP_MS : IN_FLIGHT_MS;
+        boolean holds = end != null && endAtMs >= presumedMs && endAtMs + graceMs >= heardAtMs;
         return holds ? Optional.of(end) : Optional.empty();
     }
 

@@ -37,7 +37,6 @@ import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Limits;
-import io.mqcontroller.controller.state.Observed;
 import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.shared.broker.PeerProfile;
@@ -216,7 +215,7 @@ final class AgentHeartbeats {
         }
         leases.onRegisteredFor(key, heartbeat.id(), heartbeat.registeredMs());
         noteMissedMaster(heartbeat, group.get());
-        noteCauses(heartbeat, group.get(), replica);
+        noteDeletions(heartbeat, group.get());
         liveness.setAgentConnection(replica, heartbeat.connection().value());
         liveness.setZone(replica, heartbeat.status().getZone());
         liveness.setProfile(replica, profileIn(heartbeat.status()));
@@ -241,11 +240,7 @@ final class AgentHeartbeats {
         liveness.setMasterUnreachable(group, heartbeat.id(), heartbeat.masterUnreachable() && follows, clock.nowMs());
     }
 
-    private void noteCauses(AgentHeartbeat heartbeat, BrokerGroup group, ReplicaKey replica) {
-        if (heartbeat.handOver().seeksSuccessor()
-                || heartbeat.handOver().successor().isPresent()) {
-            liveness.reportEnd(replica, Observed.STOPPED, 0, clock.nowMs());
-        }
+    private void noteDeletions(AgentHeartbeat heartbeat, BrokerGroup group) {
         String deleted = heartbeat.status().getHealth().getDropped().getUnconsumed();
         if (!deleted.isEmpty() && group.isMaster(heartbeat.id())) {
             events.onDeleted(group, heartbeat.id(), deleted);

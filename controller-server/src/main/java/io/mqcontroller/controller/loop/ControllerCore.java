@@ -66,7 +66,6 @@ import io.mqcontroller.controller.reports.ViewRefresh;
 import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.Refusal;
-import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.SavedHistory;
 import io.mqcontroller.raft.core.NodeId;
 import java.io.IOException;
@@ -288,18 +287,6 @@ public final class ControllerCore {
                 notes::clear,
                 agents::clear,
                 lags::clear);
-    }
-
-    /** A core without a history, for the simulation. */
-    public ControllerCore(
-            ControllerSettings settings,
-            Consensus consensus,
-            ElectionPolicy policy,
-            RoleNotifier notifier,
-            ControllerObserver observer,
-            Consumer<Event> unused,
-            LongSupplier wallMs) {
-        this(settings, consensus, policy, notifier, observer, new EventHistory(0), wallMs);
     }
 
     /**

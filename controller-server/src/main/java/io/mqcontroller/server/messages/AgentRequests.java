@@ -246,6 +246,7 @@ public final class AgentRequests {
                 switch (request.getObserved()) {
                     case BROKER_EXITED -> Observed.EXITED;
                     case BROKER_HUNG, BROKER_HUNG_AND_KILLED -> Observed.HUNG;
+                    case BROKER_STOPS -> Observed.STOPPED;
                     case BROKER_END_UNSPECIFIED, UNRECOGNIZED -> Observed.EXITED_OR_HUNG;
                 },
                 connection.origin());

@@ -126,6 +126,8 @@ class EventCausesTest {
 
     @Test
     void aMasterThatStopsSaysSo() {
+        one.reported(Observed.STOPPED, 0, 0);
+        agents.pass(1_000);
         one.resigns = true;
         one.handOver = new HandOverReport(true, 0, Optional.empty(), "", false, Optional.of(two.id()), 5);
         one.beat();

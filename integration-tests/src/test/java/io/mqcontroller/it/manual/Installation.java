@@ -175,7 +175,7 @@ public final class Installation {
         String master = replicas.master();
         steps.next("kill").on(master).run();
         site.await(master, "journalctl -u mqbroker", "(?s)status=9/KILL.*boot success");
-        steps.next("events").shows(" failed; .* is master");
+        steps.next("events").shows(" failed \\(.+\\); .* is master");
         replicas.awaitInSync();
         site.run(WORKSTATION, despiteSlowDisk(steps.next("doctor")), "\\bok\\b");
     }

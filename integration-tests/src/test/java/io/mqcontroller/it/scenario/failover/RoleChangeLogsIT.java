@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Checks what the controller and three brokers log at a role change under load, and while one is overdue. */
+/** Checks what the controller and three brokers log, and what the events say, at a role change under load, and while one is overdue. */
 @NullMarked
 @Tag("exclusive") // Beside another cluster, forwarded sends time out, which deserves its warning.
 class RoleChangeLogsIT {
@@ -62,9 +62,40 @@ class RoleChangeLogsIT {
             assertTrue(
                     warnings.get(0)
                             .matches(
-                                    ".*event=master_changed .* reason=MASTER_DEAD .* masterAddress=\\S+:\\d+ previousAddress=\\S+:\\d+"),
+                                    ".*event=master_changed .* reason=MASTER_DEAD observed=EXITED .* masterAddress=\\S+:\\d+ previousAddress=\\S+:\\d+"),
                     warnings::toString);
+
+            Fault.KILLED.heal(killed);
+            servers.awaitAllInSync();
+            Broker frozen = servers.master();
+            Fault.FROZEN.strike(frozen);
+            cluster.awaitContinuesWithout(frozen);
+            Fault.ENDED.strike(cluster.slaves().stream()
+                    .filter(slave -> !slave.equals(frozen))
+                    .findFirst()
+                    .orElseThrow());
+            String nothingLost = "; \\S+ is master; no acknowledged message was lost";
+            expectEvents(
+                    cluster,
+                    "was replaced; \\S+ is master \\(operator from [\\d.]+\\); no acknowledged message was lost",
+                    "stopped gracefully" + nothingLost,
+                    " returned",
+                    "failed \\(its process exited\\)" + nothingLost,
+                    "failed \\(its process hung\\)" + nothingLost,
+                    "went down \\(it stopped gracefully\\)");
+            frozen.process().kill();
         }
+    }
+
+    /** Waits until the events match these expressions, in this order. */
+    private static void expectEvents(ReferenceCluster cluster, String... expressions) {
+        Pattern inOrder = Pattern.compile(String.join(".*", expressions), Pattern.DOTALL);
+        cluster.servers()
+                .await(
+                        "the events match " + inOrder,
+                        30,
+                        () -> cluster.mqctl("events", "--limit", "200"),
+                        text -> inOrder.matcher(text).find());
     }
 
     @Test

@@ -227,6 +227,10 @@ class GroupRisksTest {
                     writes,
                     "not safe to lose: 10.0.0.1, 10.0.0.2\n",
                     "replicas 1,2: the companion is ready");
+            String why = h.details("g").getReplicas(2).getDown().getText();
+            assertTrue(why.contains("heartbeat"), why);
+            ctl.expect(0, "group describe g", "replica 3 is down: " + why);
+            ctl.expect(1, "group check g", "ago (" + why + ")");
         }
     }
 

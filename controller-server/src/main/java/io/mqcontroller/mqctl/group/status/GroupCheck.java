@@ -74,7 +74,8 @@ public record GroupCheck(Duration maxAge, long maxBehind, boolean acceptsReadOnl
             return "has not sent a heartbeat";
         } else if (!replica.getAlive() || replica.getSilentMs() > maxAge.toMillis()) {
             return "sent its last heartbeat "
-                    + Cell.duration(replica.getSilentMs()).shown() + " ago";
+                    + Cell.duration(replica.getSilentMs()).shown() + " ago"
+                    + (replica.hasDown() ? " (" + replica.getDown().getText() + ")" : "");
         } else if (replica.getBrokerId() == group.getMaster() || group.getMaster() == 0) {
             return "";
         }

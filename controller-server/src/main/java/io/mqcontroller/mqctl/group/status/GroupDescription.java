@@ -106,6 +106,9 @@ public final class GroupDescription {
 
     private static void addFaults(Report report, ReplicaStatus replica) {
         String name = "replica " + replica.getBrokerId();
+        if (replica.hasDown()) {
+            report.line(name + " is down: " + replica.getDown().getText(), Tone.BAD);
+        }
         // Of a replica outside the set, the reason why it is not in sync is also why it is unfit.
         if (!replica.getNotInSync().isEmpty()) {
             report.line(name + " is not in sync: " + replica.getNotInSync(), Tone.WARNING);

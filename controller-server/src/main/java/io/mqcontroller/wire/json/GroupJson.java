@@ -70,6 +70,14 @@ public final class GroupJson {
                     "unfitCode",
                     "logComparison",
                     "knownMaxOffset")
+            .set(
+                    "companion",
+                    replica -> replica.getCompanion()
+                            .name()
+                            .replace("COMPANION_", "")
+                            .toLowerCase(Locale.ROOT))
+            .nullUnless(replica -> replica.getCompanionValue() != 0, "companion")
+            .omit("roughLag", "starting", "canTakeOver", "switchoverTarget")
             .omit("brokerVersion", "brokerVersionWarning", "servesTruncations", "registeredMs", "certificateExpiryMs");
 
     private static final JsonView<GroupStatus> GROUP = JsonView.of(GroupStatus.getDefaultInstance())
@@ -126,6 +134,8 @@ public final class GroupJson {
 
     private static Map<String, @Nullable Object> fields(GroupStatus group, ReplicaStatus replica) {
         Map<String, @Nullable Object> fields = listed(group, replica);
+        fields.put("starting", replica.getStarting());
+        fields.put("canTakeOver", replica.getCanTakeOver());
         fields.put("learner", replica.getLearner());
         fields.put("notElectableReason", fields(replica.getNotElectableReason()));
         fields.put("notInSyncReason", fields(replica.getNotInSyncReason()));

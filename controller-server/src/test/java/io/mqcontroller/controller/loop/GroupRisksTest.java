@@ -1,6 +1,7 @@
 package io.mqcontroller.controller.loop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.ControllerService;
@@ -230,6 +231,9 @@ class GroupRisksTest {
             String why = h.details("g").getReplicas(2).getDown().getText();
             assertTrue(why.contains("heartbeat"), why);
             ctl.expect(0, "group describe g", "replica 3 is down: " + why);
+            ctl.expect(
+                    0, "group describe g -o json", "\"places\"", "\"companion\" : \"ready\"", "\"companion\" : null");
+            assertFalse(ctl.run("group list -o json").text().contains("\"places\""));
             ctl.expect(1, "group check g", "ago (" + why + ")");
         }
     }

@@ -30,7 +30,8 @@ public final class GroupDescription {
     private GroupDescription() {}
 
     public static Report of(GroupStatus group) {
-        Report report = new Report("Group").field("group", GroupReports.fields(group));
+        Report report =
+                new Report("Group").field("group", GroupReports.withDifferingSettings(GroupJson.fields(group), group));
         report.line(headline(group));
         report.line("master " + (group.getMaster() == 0 ? "none" : group.getMaster()) + " under masterEpoch "
                 + group.getMasterEpoch() + "; SyncStateSet " + GroupReports.setOf(group) + " under syncStateSetEpoch "

@@ -30,9 +30,8 @@ import java.util.stream.Collectors;
 public final class GroupReports {
     private GroupReports() {}
 
-    /** The JSON of one group. */
-    static Map<String, Object> fields(GroupStatus group) {
-        Map<String, Object> fields = GroupJson.fields(group);
+    /** Adds the keys that differ between the replicas to the JSON of a group. */
+    static Map<String, Object> withDifferingSettings(Map<String, Object> fields, GroupStatus group) {
         List<String> keys = Groups.risks(group, RiskKind.SETTINGS_DIFFER.name()).stream()
                 .map(risk -> risk.getValuesOrDefault("key", ""))
                 .sorted()
@@ -40,14 +39,6 @@ public final class GroupReports {
         fields.put(
                 "differingSettings",
                 Groups.risks(group, OlderLeader.RISKS_UNKNOWN).isEmpty() ? keys : null);
-        return fields;
-    }
-
-    /** Leaves out the answers for each machine and zone, which would make a list of thousands of groups much longer. */
-    private static Map<String, Object> listedFields(GroupStatus group) {
-        Map<String, Object> fields = fields(group.toBuilder().clearPlaces().build());
-        fields.remove("places");
-        fields.remove("withoutQuorum");
         return fields;
     }
 
@@ -127,7 +118,7 @@ public final class GroupReports {
                     problem(group));
         }
         return new Report("Groups")
-                .field("groups", Fields.lazily(groups, GroupReports::listedFields))
+                .field("groups", Fields.lazily(groups, group -> withDifferingSettings(GroupJson.listed(group), group)))
                 .table(table);
     }
 

@@ -4,6 +4,7 @@ import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.config.ConfigCommand;
 import io.mqcontroller.mqctl.config.ContextCommand;
+import io.mqcontroller.mqctl.debug.DebugCommand;
 import io.mqcontroller.mqctl.doctor.CheckCommand;
 import io.mqcontroller.mqctl.doctor.DoctorCommand;
 import io.mqcontroller.mqctl.group.events.EventsCommand;

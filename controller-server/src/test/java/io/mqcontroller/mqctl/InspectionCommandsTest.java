@@ -1,6 +1,7 @@
 package io.mqcontroller.mqctl;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -13,6 +14,8 @@ import io.mqcontroller.proto.controller.ConfigValue;
 import io.mqcontroller.proto.controller.ControllerMember;
 import io.mqcontroller.proto.controller.DiagnosticsReply;
 import io.mqcontroller.proto.controller.DiagnosticsText;
+import io.mqcontroller.proto.controller.GroupStatus;
+import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.LogLevelReply;
 import io.mqcontroller.proto.controller.MemberPart;
 import io.mqcontroller.proto.controller.NodeStatusReply;
@@ -30,6 +33,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -46,6 +50,7 @@ class InspectionCommandsTest {
     private volatile long otherSequence = 4;
     private volatile MemberPart otherPart = MemberPart.VOTER;
     private volatile String otherValue = "1000";
+    private volatile GroupsReply groups = GroupsReply.getDefaultInstance();
     private final Map<String, String> changed = new ConcurrentHashMap<>();
     private final FakeController other = new FakeController(request -> answer(request, "n1"));
     private final CtlHarness ctl = new CtlHarness(request -> answer(request, "n0"));
@@ -107,6 +112,10 @@ class InspectionCommandsTest {
                                         .addTexts(DiagnosticsText.newBuilder()
                                                 .setName("../log.txt")
                                                 .setText("all is well\n"))));
+            case GROUPS ->
+                groups.getGroupsCount() == 0
+                        ? FakeController.status(StatusCode.UNSUPPORTED, "not here")
+                        : ok.setOperator(OperatorReply.newBuilder().setGroups(groups));
             default -> FakeController.status(StatusCode.UNSUPPORTED, "not here");
         };
     }
@@ -283,6 +292,9 @@ class InspectionCommandsTest {
             assertEquals(
                     "too old for it\n", text(zip, other.endpoint().toString().replace(':', '_') + "/missing.txt"));
             assertTrue(text(zip, "mqctl.txt").startsWith("mqctl "));
+            assertTrue(text(zip, "doctor.json").contains("\"kind\" : \"Doctor\""));
+            assertTrue(text(zip, "doctor.txt").contains("leader"));
+            assertTrue(text(zip, "brokers/missing.txt").startsWith("only the leader reaches the agents"));
         }
         assertEquals(4, ctl.run("debug", "bundle", "--to", file.toString()));
         assertEquals(
@@ -292,6 +304,39 @@ class InspectionCommandsTest {
                 1,
                 ctl.run("debug", "bundle", "--to", folder.resolve("none/b.zip").toString()));
         assertTrue(ctl.errors().contains("its directory does not exist"), ctl.errors());
+    }
+
+    @Test
+    void aBundleTakesALimitedNumberOfGroupsUnlessTheyAreSelected() throws IOException {
+        GroupsReply.Builder listed = GroupsReply.newBuilder();
+        for (int number = 1; number <= 60; number++) {
+            GroupStatus.Builder group = listed.addGroupsBuilder();
+            group.getGroupBuilder().setCluster("c").setBrokerName("g" + number);
+            group.addReplicasBuilder().setBrokerId(1).setAddress("h:1");
+        }
+        listed.getGroupsBuilder(59).getProblemBuilder().setSeverity("critical");
+        groups = listed.build();
+
+        Path all = folder.resolve("all.zip");
+        assertEquals(0, ctl.run("debug", "bundle", "--to", all.toString()));
+        assertTrue(ctl.errors().endsWith("mqctl: left out 42 more; see the files missing.txt\n"), ctl.errors());
+        try (ZipFile zip = new ZipFile(all.toFile())) {
+            assertTrue(text(zip, "brokers/missing.txt").startsWith("only 50 of 60 groups"));
+            assertTrue(text(zip, "brokers/c/g60/1/missing.txt").contains("without the agent"));
+            assertNull(zip.getEntry("brokers/c/g55/1/missing.txt"));
+        }
+
+        Path selected = folder.resolve("selected.zip");
+        assertEquals(0, ctl.run("debug", "bundle", "--to", selected.toString(), "--group", "c/g55", "--group", "typo"));
+        try (ZipFile zip = new ZipFile(selected.toFile())) {
+            assertEquals(
+                    List.of("brokers/missing.txt", "brokers/c/g55/1/missing.txt"),
+                    zip.stream()
+                            .map(ZipEntry::getName)
+                            .filter(name -> name.startsWith("brokers/"))
+                            .toList());
+            assertEquals("unknown group \"typo\"\n", text(zip, "brokers/missing.txt"));
+        }
     }
 
     private static String text(ZipFile zip, String name) throws IOException {

@@ -10,6 +10,7 @@ import io.mqcontroller.agent.config.CertificateRenewal;
 import io.mqcontroller.agent.config.EffectiveSettings;
 import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.health.HealthMonitor;
+import io.mqcontroller.agent.health.diagnostics.DiagnosticsFiles;
 import io.mqcontroller.agent.health.probes.BrokerCondition;
 import io.mqcontroller.agent.jobs.Job;
 import io.mqcontroller.agent.jobs.JobKind;
@@ -114,6 +115,9 @@ final class AgentAssembly {
         agent = new BrokerAgent(
                 config, replica, permit, broker.getBrokerConfig()::getControllerAddr, launch.login(), new BrokerLog());
         agent.serveTruncations(losses.truncations());
+        if (Feature.DIAGNOSTICS.isAvailable()) {
+            agent.serveDiagnostics(DiagnosticsFiles.serviceFor(settings)::collect);
+        }
         launch.authentication().learnReplicasFrom(agent::replicas);
         agent.maintain(launch.authentication().hostTrust());
         store.reportTo(launch.work());

@@ -27,6 +27,7 @@ public enum Feature {
             "",
             "compat/OrdinarySends",
             "peers/authentication/PermittedRequests"),
+    DIAGNOSTICS("its part of a support bundle", "", "health/diagnostics/", "config/ShareableSettings"),
     HANDSHAKE_THREADS("its separate threads for TLS handshakes", ""),
     TLS_ON_DEMAND("its faster start without certificates", ""),
     IDLE_METRICS_THREAD("its idle thread for transaction metrics", "", "compat/TransactionThreads$MetricsSaver");

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import org.apache.rocketmq.auth.config.AuthConfig;
 import org.apache.rocketmq.broker.BrokerPathConfigHelper;
 import org.apache.rocketmq.common.BrokerConfig;
@@ -206,6 +207,11 @@ public record BrokerSettings(
 
     /** Formats the effective values as lines of a file; secrets are left out. */
     public List<String> lines(BrokerArguments.Print which) {
+        return lines(which, Secrets::isSecret);
+    }
+
+    /** @param hidden by key and value */
+    List<String> lines(BrokerArguments.Print which, BiPredicate<String, String> hidden) {
         SortedMap<String, String> values = new TreeMap<>();
         Set<String> keys = keys(parts());
         for (Object part : parts()) {
@@ -224,7 +230,7 @@ public record BrokerSettings(
         values.replace(
                 "enableBuildConsumeQueueConcurrently", Boolean.toString(store.isEnableBuildConsumeQueueConcurrently()));
         List<String> lines = new ArrayList<>(values.entrySet().stream()
-                .map(entry -> Secrets.isSecret(entry.getKey(), entry.getValue())
+                .map(entry -> hidden.test(entry.getKey(), entry.getValue())
                         ? "# " + entry.getKey() + "=" + Secrets.NOT_SHOWN
                         : BrokerConf.line(entry.getKey(), entry.getValue()))
                 .toList());

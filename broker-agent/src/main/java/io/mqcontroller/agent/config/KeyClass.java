@@ -32,6 +32,14 @@ enum KeyClass {
         return Optional.ofNullable(BY_KEY.get(key));
     }
 
+    /** Whether a key of this class describes neither credentials nor a program, whose arguments may be a token. */
+    boolean isHarmlessToShow() {
+        return switch (this) {
+            case NOW, RESTART, ROLE, IDENTITY, PATH, FORMAT, GUARANTEE -> true;
+            case PROGRAM, ACCESS -> false;
+        };
+    }
+
     /**
      * Why such a key is rejected, and what to do instead; empty if it is accepted.
      *

@@ -104,6 +104,7 @@ public enum JobKind implements Executor {
     SAMPLE_HEALTH(NETWORK, 250, "the health check"),
     SCAN_DELIVERIES(DISK, 1_000, "the check of deliveries"),
     CHECK_ADDRESS(NETWORK, "the check of an address"),
+    COLLECT_DIAGNOSTICS(BULK, "the collection of a support bundle"),
 
     // The start.
     WARM_UP(BULK, "the warm-up"),

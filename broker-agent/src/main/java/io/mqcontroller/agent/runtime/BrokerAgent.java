@@ -15,6 +15,8 @@ import io.mqcontroller.agent.core.replica.LogPosition;
 import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.jobs.JobScope;
 import io.mqcontroller.agent.jobs.OwnThread;
+import io.mqcontroller.proto.controller.AgentDiagnostics;
+import io.mqcontroller.proto.controller.AgentDiagnosticsRequest;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +26,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -108,6 +111,11 @@ public final class BrokerAgent {
     /** Makes the replica's saved tails known to the controllers, and accessible through them. To be called before {@link #start}. */
     public void serveTruncations(TruncationHandler handler) {
         link.serveTruncations(handler);
+    }
+
+    /** Makes the broker's diagnostics accessible through the controllers. The collector must not block. To be called before {@link #start}. */
+    public void serveDiagnostics(Function<AgentDiagnosticsRequest, CompletionStage<AgentDiagnostics>> collector) {
+        link.serveDiagnostics(collector);
     }
 
     /** Keeps this up to date with the hosts that the controllers trust. To be called before {@link #start}. */

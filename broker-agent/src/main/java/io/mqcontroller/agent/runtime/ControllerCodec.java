@@ -33,12 +33,11 @@ import io.mqcontroller.proto.controller.KnownState;
 import io.mqcontroller.proto.controller.NextBrokerIdRequest;
 import io.mqcontroller.proto.controller.NodeKind;
 import io.mqcontroller.proto.controller.RegisterRequest;
-import io.mqcontroller.proto.controller.RelayedTruncationResponse;
+import io.mqcontroller.proto.controller.RelayedResponse;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.SlaveStatus;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.proto.controller.TruncationReport;
-import io.mqcontroller.proto.controller.TruncationResponse;
 import io.mqcontroller.proto.controller.UnfitCode;
 import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.shared.broker.MessageBounds;
@@ -254,12 +253,10 @@ public final class ControllerCodec {
         return frame.build();
     }
 
-    static ClientFrame relayed(long relayId, TruncationResponse response) {
+    static ClientFrame relayed(RelayedResponse response) {
         return ClientFrame.newBuilder()
                 .setRequestId(UNANSWERED)
-                .setTruncation(RelayedTruncationResponse.newBuilder()
-                        .setRelayId(relayId)
-                        .setResponse(response))
+                .setRelayed(response)
                 .build();
     }
 

@@ -3,18 +3,23 @@ package io.mqcontroller.agent.runtime;
 import io.mqcontroller.agent.core.AgentAction;
 import io.mqcontroller.agent.core.AgentEvent;
 import io.mqcontroller.agent.core.ControllerAnswer;
+import io.mqcontroller.proto.controller.AgentDiagnostics;
+import io.mqcontroller.proto.controller.AgentDiagnosticsRequest;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.LeaderHint;
-import io.mqcontroller.proto.controller.RelayedTruncationRequest;
+import io.mqcontroller.proto.controller.RelayedRequest;
+import io.mqcontroller.proto.controller.RelayedResponse;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Connects the agent to controllers: sends the core's requests, and turns answers and pushes into events.
@@ -35,6 +40,8 @@ final class ControllerLink implements AutoCloseable {
     private final CountDownLatch stopAnswered = new CountDownLatch(1);
 
     private volatile Optional<TruncationHandler> truncations = Optional.empty();
+    private volatile Optional<Function<AgentDiagnosticsRequest, CompletionStage<AgentDiagnostics>>> diagnostics =
+            Optional.empty();
     private volatile Consumer<List<String>> trustedRanges = _ -> {};
     private volatile String secret = "";
 
@@ -54,6 +61,10 @@ final class ControllerLink implements AutoCloseable {
 
     void serveTruncations(TruncationHandler handler) {
         truncations = Optional.of(handler);
+    }
+
+    void serveDiagnostics(Function<AgentDiagnosticsRequest, CompletionStage<AgentDiagnostics>> collector) {
+        diagnostics = Optional.of(collector);
     }
 
     /** Sets the secret that proves this replica's identity, on each later connection. */
@@ -163,15 +174,29 @@ final class ControllerLink implements AutoCloseable {
                 mailbox.accept(new AgentEvent.Answered(number, frame.getRequestId(), answer));
             } else if (frame.hasChanged()) {
                 mailbox.accept(new AgentEvent.Pushed(number, ControllerCodec.view(frame.getChanged())));
-            } else if (frame.hasTruncation()) {
-                RelayedTruncationRequest relayed = frame.getTruncation();
-                truncations.ifPresent(handler -> handler.handle(
-                        relayed.getRequest(),
-                        response -> send(number, ControllerCodec.relayed(relayed.getRelayId(), response))));
+            } else if (frame.hasRelayed()) {
+                serve(frame.getRelayed());
             } else if (frame.hasLostCalls()) {
                 replica.answerLostCalls(LostCallCodec.decode(frame.getLostCalls()));
             } else if (frame.hasLeader()) {
                 onLeader(frame.getLeader());
+            }
+        }
+
+        private void serve(RelayedRequest request) {
+            RelayedResponse.Builder response = RelayedResponse.newBuilder().setRelayId(request.getRelayId());
+            Consumer<RelayedResponse.Builder> respond = done -> send(number, ControllerCodec.relayed(done.build()));
+            if (request.hasTruncation() && truncations.isPresent()) {
+                truncations
+                        .get()
+                        .handle(request.getTruncation(), result -> respond.accept(response.setTruncation(result)));
+            } else if (request.hasDiagnostics() && diagnostics.isPresent()) {
+                var _ = diagnostics
+                        .get()
+                        .apply(request.getDiagnostics())
+                        .thenAccept(result -> respond.accept(response.setDiagnostics(result)));
+            } else {
+                respond.accept(response);
             }
         }
 

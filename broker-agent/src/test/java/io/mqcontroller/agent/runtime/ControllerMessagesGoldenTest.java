@@ -15,6 +15,7 @@ import io.mqcontroller.agent.core.SyncStateSet;
 import io.mqcontroller.agent.core.Unfitness;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.LogState;
+import io.mqcontroller.proto.controller.RelayedResponse;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.proto.controller.TruncationReport;
@@ -67,8 +68,10 @@ class ControllerMessagesGoldenTest {
         add("getCluster", new ControllerRequest.GetCluster());
         facts.addMessage(
                 "relayed",
-                ControllerCodec.relayed(
-                        11, TruncationResponse.newBuilder().setSent(12).build()));
+                ControllerCodec.relayed(RelayedResponse.newBuilder()
+                        .setRelayId(11)
+                        .setTruncation(TruncationResponse.newBuilder().setSent(12))
+                        .build()));
         facts.assertCompatible("controller-requests");
     }
 

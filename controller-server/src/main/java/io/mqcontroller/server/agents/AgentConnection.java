@@ -12,12 +12,10 @@ import io.mqcontroller.proto.controller.HeartbeatReply;
 import io.mqcontroller.proto.controller.LeaderHint;
 import io.mqcontroller.proto.controller.LostCalls;
 import io.mqcontroller.proto.controller.NodeKind;
-import io.mqcontroller.proto.controller.RelayedTruncationRequest;
-import io.mqcontroller.proto.controller.RelayedTruncationResponse;
+import io.mqcontroller.proto.controller.RelayedRequest;
+import io.mqcontroller.proto.controller.RelayedResponse;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
-import io.mqcontroller.proto.controller.TruncationRequest;
-import io.mqcontroller.proto.controller.TruncationResponse;
 import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.proto.frame.FrameWriter;
 import io.mqcontroller.proto.frame.SecretProof;
@@ -60,7 +58,7 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
     private final AgentRouter router;
     private final AgentConnections connections;
     private final AgentObserver observer;
-    private final Map<Long, CompletableFuture<TruncationResponse>> relayed = new ConcurrentHashMap<>();
+    private final Map<Long, CompletableFuture<RelayedResponse>> relayed = new ConcurrentHashMap<>();
     private final AtomicLong lastRelayId = new AtomicLong();
     private volatile boolean closed;
     /** Names the replica of the first permitted heartbeat; empty before it. */
@@ -109,8 +107,8 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
 
     @Override
     public boolean serve(ClientFrame frame) {
-        if (frame.hasTruncation() && hasRelayed()) {
-            onResponse(frame.getTruncation());
+        if (frame.hasRelayed() && hasRelayed()) {
+            onResponse(frame.getRelayed());
         } else if (requests != null) {
             serveRequest(frame);
         } else if (frame.hasHello()) {
@@ -149,18 +147,15 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
     }
 
     /** Sends an operator's request to the agent. Only this connection can respond to it. Any thread. */
-    CompletableFuture<TruncationResponse> relay(TruncationRequest request) {
+    CompletableFuture<RelayedResponse> relay(RelayedRequest request) {
         long relayId = lastRelayId.incrementAndGet();
-        CompletableFuture<TruncationResponse> response = new CompletableFuture<>();
+        CompletableFuture<RelayedResponse> response = new CompletableFuture<>();
         relayed.put(relayId, response);
         response.whenComplete((done, failure) -> relayed.remove(relayId));
         if (closed) {
             response.completeExceptionally(new ClosedChannelException());
         } else {
-            push(() -> ServerFrame.newBuilder()
-                    .setTruncation(RelayedTruncationRequest.newBuilder()
-                            .setRelayId(relayId)
-                            .setRequest(request)));
+            push(() -> ServerFrame.newBuilder().setRelayed(request.toBuilder().setRelayId(relayId)));
         }
         return response;
     }
@@ -170,12 +165,12 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
         return lastRelayId.get() > 0;
     }
 
-    private void onResponse(RelayedTruncationResponse response) {
-        CompletableFuture<TruncationResponse> waiting = relayed.get(response.getRelayId());
+    private void onResponse(RelayedResponse response) {
+        CompletableFuture<RelayedResponse> waiting = relayed.get(response.getRelayId());
         if (isRevoked()) {
             closeAsRevoked();
         } else if (waiting != null) {
-            waiting.complete(response.getResponse());
+            waiting.complete(response);
         }
     }
 

@@ -3,8 +3,8 @@ package io.mqcontroller.server.agents;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.RoleView;
 import io.mqcontroller.proto.controller.LostCalls;
-import io.mqcontroller.proto.controller.TruncationRequest;
-import io.mqcontroller.proto.controller.TruncationResponse;
+import io.mqcontroller.proto.controller.RelayedRequest;
+import io.mqcontroller.proto.controller.RelayedResponse;
 import io.mqcontroller.raft.core.NodeId;
 import java.nio.channels.ClosedChannelException;
 import java.util.Map;
@@ -58,7 +58,7 @@ public final class AgentConnections {
     }
 
     /** Sends a request to the agent on this connection. The result fails if the connection closes first. */
-    CompletableFuture<TruncationResponse> relay(ConnectionId id, TruncationRequest request) {
+    CompletableFuture<RelayedResponse> relay(ConnectionId id, RelayedRequest request) {
         AgentConnection connection = open.get(id);
         return connection == null
                 ? CompletableFuture.failedFuture(new ClosedChannelException())

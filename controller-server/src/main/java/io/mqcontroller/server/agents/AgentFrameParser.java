@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 
 /** Reads the protobuf frames of one agent or tool. */
 final class AgentFrameParser implements FrameParser<ClientFrame> {
-    /** Holds a response with truncated messages. */
+    /** Holds a response with truncated messages or diagnostics. */
     private static final int MAX_RESPONSE_BYTES = 1 << 20;
 
     private final PayloadReader payloads;

@@ -18,6 +18,7 @@ import io.mqcontroller.proto.controller.ControllerMember;
 import io.mqcontroller.proto.controller.LeaderHint;
 import io.mqcontroller.proto.controller.NextBrokerIdReply;
 import io.mqcontroller.proto.controller.NodeKind;
+import io.mqcontroller.proto.controller.OperatorRequest;
 import io.mqcontroller.proto.controller.ProofRequest;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.ServerHello;
@@ -64,7 +65,7 @@ final class AgentRouter {
     private final OperatorRequests operators;
     private final OperatorActions actions;
     private final AgentConnections connections;
-    private final TruncationRelay truncations;
+    private final AgentRelay relay;
     private final AccessControl access;
     private final String version;
     private final int maxSlaves;
@@ -87,7 +88,7 @@ final class AgentRouter {
         operators = new OperatorRequests(service, members, membership, inspector, actions, access, tls, version);
         this.actions = actions;
         this.connections = connections;
-        truncations = new TruncationRelay(service, connections, actions);
+        relay = new AgentRelay(service, connections, actions);
         this.version = version;
         this.maxSlaves = maxSlaves;
         AgentRequests.prepare();
@@ -291,21 +292,25 @@ final class AgentRouter {
             case CLUSTER -> answer.accept(this::cluster);
             case MEMBERS -> answer.accept(membership::members);
             case MEMBERSHIP -> answer(answer, frame, membership.serve(frame.getMembership(), requests.remote()));
-            case OPERATOR ->
-                answer(
-                        answer,
-                        frame,
-                        frame.getOperator().hasTruncation()
-                                ? truncations.serve(frame.getOperator().getTruncation(), requests, caller)
-                                : operators.serve(frame.getOperator(), requests));
+            case OPERATOR -> answer(answer, frame, serve(frame.getOperator(), requests, caller));
             // It has been checked before, and tells who asks for all that follows.
             case PROOF -> answer.accept(Replies::ok);
-            case TRUNCATION -> throw new BadRequestException("no truncation request was sent on this connection");
+            case RELAYED -> throw new BadRequestException("no request was relayed on this connection");
             case HELLO -> throw new BadRequestException("this connection has already sent its hello");
             case KIND_NOT_SET ->
                 answer.accept(() -> Replies.failed(
                         StatusCode.UNSUPPORTED, "this version does not support the request; upgrade the controllers"));
         }
+    }
+
+    private CompletionStage<ServerFrame.Builder> serve(OperatorRequest request, AgentRequests requests, Caller caller)
+            throws BadRequestException {
+        if (request.hasTruncation()) {
+            return relay.serve(request.getTruncation(), requests, caller);
+        }
+        return request.hasReplicaDiagnostics()
+                ? relay.serve(request.getReplicaDiagnostics(), requests, caller)
+                : operators.serve(request, requests);
     }
 
     /** Starts an election. Agents ask for one too; those in which somebody names the master are an operator's. */

@@ -24,7 +24,7 @@ final class ClientRights {
                     BROKER_ENDED,
                     LOST_CALLS,
                     STARTING,
-                    TRUNCATION -> Right.BROKER;
+                    RELAYED -> Right.BROKER;
             // Agents let the controller choose; who names the new master is an operator.
             case ELECT_MASTER -> frame.getElectMaster().getDesignate() ? Right.OPERATE : Right.BROKER;
             case GROUP, CLUSTER, MEMBERS -> Right.LOOK_UP;
@@ -47,7 +47,7 @@ final class ClientRights {
             case STARTING -> Optional.of(frame.getStarting().getGroup());
             case ELECT_MASTER -> Optional.of(frame.getElectMaster().getGroup());
             case GROUP -> Optional.of(frame.getGroup().getGroup());
-            case HELLO, PROOF, KIND_NOT_SET, CLUSTER, MEMBERS, MEMBERSHIP, SWITCH_OVER, DRAIN, OPERATOR, TRUNCATION ->
+            case HELLO, PROOF, KIND_NOT_SET, CLUSTER, MEMBERS, MEMBERSHIP, SWITCH_OVER, DRAIN, OPERATOR, RELAYED ->
                 Optional.empty();
         };
     }
@@ -95,6 +95,7 @@ final class ClientRights {
                     CONFIG,
                     CONFIG_CHANGE,
                     DIAGNOSTICS,
+                    REPLICA_DIAGNOSTICS,
                     SNAPSHOT,
                     NODE_DRAIN,
                     COMPARE_LOGS,

@@ -3,10 +3,9 @@ package io.mqcontroller.server.daemon;
 import io.mqcontroller.controller.config.LiveConfig;
 import io.mqcontroller.server.metrics.Metrics;
 import io.mqcontroller.server.metrics.RaftMetrics;
+import io.mqcontroller.shared.log.ProcessReport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadInfo;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
@@ -37,7 +36,7 @@ final class Diagnostics {
     /** The texts by file name. May block on the disk. */
     SortedMap<String, String> texts() {
         SortedMap<String, String> texts = new TreeMap<>();
-        texts.put("versions.txt", versions());
+        texts.put("versions.txt", "mqcontroller " + version + "\n" + ProcessReport.platform());
         texts.put("config.txt", live.explained());
         texts.put("metrics.txt", metrics.text());
         texts.put("threads.txt", threads());
@@ -50,33 +49,9 @@ final class Diagnostics {
         return metrics.p99Ms(RaftMetrics.FSYNC);
     }
 
-    private String versions() {
-        Runtime runtime = Runtime.getRuntime();
-        return "mqcontroller " + version
-                + "\nJava " + Runtime.version() + " of " + System.getProperty("java.vendor")
-                + "\n" + System.getProperty("os.name") + " " + System.getProperty("os.version") + " "
-                + System.getProperty("os.arch")
-                + "\nprocessors " + runtime.availableProcessors()
-                + "\nheap at most " + runtime.maxMemory() + " bytes"
-                + "\nprocess " + ProcessHandle.current().pid() + "\n";
-    }
-
     private static String threads() {
         StringBuilder text = new StringBuilder();
-        for (ThreadInfo thread : ManagementFactory.getThreadMXBean().dumpAllThreads(true, true)) {
-            text.append('"').append(thread.getThreadName()).append("\" ").append(thread.getThreadState());
-            if (thread.getLockName() != null) {
-                text.append(" on ").append(thread.getLockName());
-            }
-            if (thread.getLockOwnerName() != null) {
-                text.append(" held by \"").append(thread.getLockOwnerName()).append('"');
-            }
-            text.append('\n');
-            for (StackTraceElement frame : thread.getStackTrace()) {
-                text.append("    at ").append(frame).append('\n');
-            }
-            text.append('\n');
-        }
+        ProcessReport.writeThreads(text::append);
         return text.toString();
     }
 

@@ -375,8 +375,8 @@ public final class AgentRequests {
                 request.getId());
     }
 
-    public ReplicaRef replica(ReplicaTruncationRequest request) throws BadRequestException {
-        return new ReplicaRef(groupRef(request.getGroup()), id("broker_id", request.getBrokerId()));
+    public ReplicaRef replica(GroupName group, long brokerId) throws BadRequestException {
+        return new ReplicaRef(groupRef(group), id("broker_id", brokerId));
     }
 
     public ReplicaRef successor(LostCallsRequest request) throws BadRequestException {

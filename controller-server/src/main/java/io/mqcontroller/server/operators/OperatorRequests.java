@@ -137,7 +137,8 @@ public final class OperatorRequests {
             case ANNOUNCE -> announce(request.getAnnounce(), requests);
             case ADMIT_HOST -> admit(request.getAdmitHost(), requests);
             case DISMISS_LOSS -> dismiss(request.getDismissLoss(), requests);
-            case TRUNCATION -> throw new IllegalArgumentException("a truncation request is relayed to an agent");
+            case TRUNCATION, REPLICA_DIAGNOSTICS ->
+                throw new IllegalArgumentException("this request is relayed to an agent");
             case KIND_NOT_SET ->
                 CompletableFuture.completedFuture(Replies.failed(
                         StatusCode.UNSUPPORTED, "this version does not support the request; upgrade the controllers"));

@@ -58,6 +58,13 @@ public final class GroupJson {
             .rename("silentMs", "heartbeatAgeMs")
             .time("drainedAtWallMs", "drainedSince")
             .set("durability", replica -> DURABILITY.fields(replica.getDurability()))
+            .set(
+                    "companion",
+                    replica -> replica.getCompanion()
+                            .name()
+                            .replace("COMPANION_", "")
+                            .toLowerCase(Locale.ROOT))
+            .nullIfEmpty("companion")
             .nullIfEmpty("haAddress", "zone", "notElectable", "notInSync", "unfit", "cutOff", "durability", "health")
             .nullUnless(replica -> replica.getSilentMs() >= 0, "heartbeatAgeMs")
             .nullUnless(ReplicaStatus::getAgent, "leaseRemainingMs", "fencings")

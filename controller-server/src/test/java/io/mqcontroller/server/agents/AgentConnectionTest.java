@@ -366,8 +366,8 @@ class AgentConnectionTest {
                     frame.hasStarting(), answer.getKindCase() == ServerFrame.KindCase.KIND_NOT_SET, frame.toString());
             served.add(frame.getKindCase());
         }
-        // A response, not a request: see TruncationRelayTest.
-        served.add(ClientFrame.KindCase.TRUNCATION);
+        // A response, not a request: see AgentRelayTest.
+        served.add(ClientFrame.KindCase.RELAYED);
         // Its response follows a push: see lostCallsArePushedToTheSuccessor.
         served.add(ClientFrame.KindCase.LOST_CALLS);
         assertEquals(EnumSet.allOf(ClientFrame.KindCase.class), served);

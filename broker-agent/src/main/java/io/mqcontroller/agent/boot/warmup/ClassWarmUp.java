@@ -21,7 +21,7 @@ final class ClassWarmUp {
 
     /** The agent's other packages serve the start, an operator or another process. */
     private static final Pattern OWN = Pattern.compile(
-            "io/mqcontroller/agent/(addresses|boot(?!/warmup)|clients|core|health|jobs"
+            "io/mqcontroller/agent/(addresses|boot(?!/warmup)|clients|core|health(?!/diagnostics)|jobs"
                     + "|log(?!/comparison)|metadata|peers|queues(?!/recover)|replication|role|runtime|services)/[^-]+\\.class");
 
     /** By name, as in {@link JsonWarmUp}. The first two inspect the machine, which takes longer than loading all others. */

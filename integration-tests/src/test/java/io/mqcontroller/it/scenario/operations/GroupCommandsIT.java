@@ -2,6 +2,7 @@ package io.mqcontroller.it.scenario.operations;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.aged.AgedStore;
@@ -10,16 +11,25 @@ import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.fixtures.GroupOperator;
 import io.mqcontroller.it.operator.AdminSession;
+import io.mqcontroller.it.process.ApacheCommand;
 import io.mqcontroller.it.process.ManagedProcess;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,11 +39,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Runs {@code mqctl group add}, {@code retire} and {@code rebuild} on a secured group with the agent, beside an unmodified master. */
+/** Runs {@code mqctl group add}, {@code retire}, {@code rebuild} and {@code debug bundle} on a secured group with the agent, beside an unmodified master. */
 @NullMarked
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class GroupCommandsIT {
+    private static final String HEADER_SECRET = "hush-4c1d9e";
+
     private ReferenceCluster cluster;
     private TestCluster old;
     private AdminSession admin;
@@ -44,6 +56,7 @@ class GroupCommandsIT {
                 .longTimeouts()
                 .controllers(1)
                 .group("new")
+                .brokerKey("metricsGrpcExporterHeader", "Authorization:" + HEADER_SECRET)
                 .stores(AgedStore::settled)
                 .brokers(2));
         old = cluster.prepareUnmanagedGroup(TestCluster.of("old")
@@ -154,6 +167,117 @@ class GroupCommandsIT {
         group(0, "retire old --cancel --yes");
         assertEquals(Map.of("old", 6, "new", 6), permissions("orders"));
         assertEquals(Map.of("old", 4, "new", 4), permissions("archive"));
+    }
+
+    @Test
+    @Order(1)
+    void aBundleHasEachAgentsFilesWithoutSecretsOrMessages() throws IOException {
+        Broker master = cluster.servers().master();
+        List<String> secrets = new ArrayList<>(List.of(HEADER_SECRET, cluster.admin("secretKey")));
+        for (Broker broker : cluster.servers().brokers()) {
+            secrets.add(Files.readString(broker.store().resolve("brokerIdentity-secret"))
+                    .strip());
+            List<String> configured = Pattern.compile("(?:secretKey|password)\"\\s*:\\s*\"([^\"]+)")
+                    .matcher(Files.readString(broker.writeConfiguration()))
+                    .results()
+                    .map(found -> found.group(1))
+                    .toList();
+            assertFalse(configured.isEmpty());
+            secrets.addAll(configured);
+            awaitCompanion(broker, "ready");
+        }
+        // As an unmodified broker or a plug-in would have logged them.
+        Files.writeString(
+                ApacheCommand.log(master.home()),
+                "2027-01-01 00:00:00 WARN main - the login with " + secrets.getLast() + " failed\n"
+                        + "2027-01-01 00:00:00 ERROR main - cannot put Message{topic='t', body=[104, 117]}\n",
+                StandardOpenOption.APPEND);
+
+        Map<String, String> files = bundle("all.zip");
+
+        for (Broker broker : cluster.servers().brokers()) {
+            String folder = folderOf(broker);
+            assertFalse(files.containsKey(folder + "missing.txt"), files.get(folder + "missing.txt"));
+            assertHas(files.getOrDefault(folder + "broker.log", ""), "agent: .*with the leader at");
+            assertHas(files.getOrDefault(folder + "companion.log", ""), "the controllers respond");
+            assertHas(
+                    files.getOrDefault(folder + "threads.txt", ""),
+                    "(?m)^\"main\"|^\"Reference Handler\"",
+                    "\"mqagent\" \\w+.*\n +at ");
+            assertHas(files.getOrDefault(folder + "versions.txt", ""), "RocketMQ " + broker.release());
+            assertHas(
+                    files.getOrDefault(folder + "config.txt", ""),
+                    "brokerName=new",
+                    "authenticationEnabled=true",
+                    "# innerClientAuthenticationCredentials=\\(not shown\\)");
+        }
+        assertHas(
+                files.getOrDefault(folderOf(master) + "broker.log", ""),
+                "the login with \\(not shown\\) failed",
+                "cannot put Message\\{ \\(not shown");
+        assertHas(files.getOrDefault("doctor.txt", ""), "controllers");
+        files.forEach((name, text) -> assertTrue(secrets.stream().noneMatch(text::contains), name + " has a secret"));
+
+        Broker slave = cluster.slaves().getFirst();
+        slave.process().freeze();
+        try {
+            files = bundle("frozen.zip");
+        } finally {
+            slave.process().thaw();
+        }
+        assertHas(files.getOrDefault(folderOf(slave) + "missing.txt", ""), "did not respond|is down or hangs");
+        assertTrue(files.containsKey(folderOf(master) + "threads.txt"));
+        cluster.servers().awaitAllInSync();
+    }
+
+    private static String folderOf(Broker broker) {
+        return "brokers/" + Broker.CLUSTER + "/new/" + broker.id().orElseThrow() + "/";
+    }
+
+    private Map<String, String> bundle(String name) throws IOException {
+        Path file = cluster.servers().folder().resolve(name);
+        cluster.mqctl("debug", "bundle", "--to", file.toString());
+        Map<String, String> files = new TreeMap<>();
+        try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(file))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                files.put(entry.getName(), new String(zip.readAllBytes(), StandardCharsets.UTF_8));
+            }
+        }
+        return files;
+    }
+
+    /** It runs late, because a broker starts at most one companion a minute. */
+    @Test
+    @Order(3)
+    void aCompanionThatHangsOrIsKilledIsReportedUntilTheNextIsReady() throws Exception {
+        Broker slave = cluster.slaves().getFirst();
+        awaitCompanion(slave, "ready");
+        ProcessHandle companion = slave.processes().getLast();
+
+        assertEquals(
+                0,
+                new ProcessBuilder("kill", "-STOP", Long.toString(companion.pid()))
+                        .start()
+                        .waitFor());
+        awaitCompanion(slave, "silent");
+        assertHas(group(0, "describe new -o json"), "COMPANION_NOT_READY");
+
+        assertTrue(companion.destroyForcibly());
+        awaitCompanion(slave, "ready");
+        assertNotEquals(companion, slave.processes().getLast());
+    }
+
+    private void awaitCompanion(Broker broker, String state) {
+        int index = Math.toIntExact(broker.id().orElseThrow()) - 1;
+        old.await(
+                "the companion of " + broker.address() + " is " + state,
+                120,
+                () -> Pattern.compile("\"companion\" : \"(\\w+)")
+                        .matcher(group(0, "describe new -o json"))
+                        .results()
+                        .map(found -> found.group(1))
+                        .toList(),
+                states -> states.size() == 2 && states.get(index).equals(state));
     }
 
     @Test

@@ -13,11 +13,13 @@ import com.google.protobuf.ByteString;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.config.UserRole;
 import io.mqcontroller.controller.history.OperatorActions;
+import io.mqcontroller.proto.controller.AgentDiagnostics;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.OperatorRequest;
-import io.mqcontroller.proto.controller.RelayedTruncationResponse;
+import io.mqcontroller.proto.controller.RelayedResponse;
+import io.mqcontroller.proto.controller.ReplicaDiagnosticsRequest;
 import io.mqcontroller.proto.controller.ReplicaTruncationRequest;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
@@ -36,12 +38,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-class TruncationRelayTest {
+class AgentRelayTest {
     private static final Caller ANONYMOUS = Caller.unknown(false, "127.0.0.1:5");
 
     private final AgentChannel agent = AgentChannel.greeted();
-    private final TruncationRelay relay = new TruncationRelay(
-            agent.service, agent.connections, new OperatorActions(AgentChannel.SELF, agent.service));
+    private final AgentRelay relay =
+            new AgentRelay(agent.service, agent.connections, new OperatorActions(AgentChannel.SELF, agent.service));
 
     @AfterEach
     void release() {
@@ -73,9 +75,9 @@ class TruncationRelayTest {
     private static ClientFrame response(long relayId) {
         return ClientFrame.newBuilder()
                 .setRequestId(2)
-                .setTruncation(RelayedTruncationResponse.newBuilder()
+                .setRelayed(RelayedResponse.newBuilder()
                         .setRelayId(relayId)
-                        .setResponse(TruncationResponse.newBuilder()
+                        .setTruncation(TruncationResponse.newBuilder()
                                 .addMessages(TruncatedMessage.newBuilder()
                                         .setBody(ByteString.copyFrom(new byte[512 << 10])))))
                 .build();
@@ -86,11 +88,11 @@ class TruncationRelayTest {
         var first = export(ANONYMOUS, 0);
         var second = export(ANONYMOUS, 7);
         agent.receive();
-        ClientFrame response = response(agent.receive().getTruncation().getRelayId());
+        ClientFrame response = response(agent.receive().getRelayed().getRelayId());
         agent.send(response);
         assertFalse(first.isDone());
         assertEquals(
-                response.getTruncation().getResponse(),
+                response.getRelayed().getTruncation(),
                 second.join().getOperator().getTruncation());
         assertNull(agent.receive());
     }
@@ -124,11 +126,50 @@ class TruncationRelayTest {
     @Test
     void onlyAnOperatorCountsAsAuthenticated() throws Exception {
         export(ANONYMOUS, 0);
-        assertFalse(agent.receive().getTruncation().getRequest().getCallerAuthenticated());
+        assertFalse(agent.receive().getRelayed().getTruncation().getCallerAuthenticated());
         export(ANONYMOUS.as(UserRole.READER, "bob", Caller.Proof.SECRET), 0);
-        assertFalse(agent.receive().getTruncation().getRequest().getCallerAuthenticated());
+        assertFalse(agent.receive().getRelayed().getTruncation().getCallerAuthenticated());
         export(ANONYMOUS.as(UserRole.OPERATOR, "ann", Caller.Proof.SECRET), 0);
-        assertTrue(agent.receive().getTruncation().getRequest().getCallerAuthenticated());
+        assertTrue(agent.receive().getRelayed().getTruncation().getCallerAuthenticated());
+    }
+
+    private CompletableFuture<ServerFrame.Builder> diagnose(Caller caller) throws Exception {
+        ReplicaDiagnosticsRequest request = ReplicaDiagnosticsRequest.newBuilder()
+                .setGroup(GroupName.newBuilder().setCluster("C").setBrokerName("b"))
+                .setBrokerId(1)
+                .build();
+        return relay.serve(request, new AgentRequests(new ConnectionId(9), true, caller.toString(), 1), caller)
+                .toCompletableFuture();
+    }
+
+    @Test
+    void diagnosticsAreForOperatorsAndTheAgentLearnsWhetherTheCallerIsOne() throws Exception {
+        ClientFrame.Builder frame = ClientFrame.newBuilder();
+        frame.getOperatorBuilder().getReplicaDiagnosticsBuilder();
+        assertEquals(Right.OPERATE, ClientRights.of(frame.build()));
+
+        var reply = diagnose(ANONYMOUS);
+        assertFalse(agent.receive().getRelayed().getDiagnostics().getCallerAuthenticated());
+        AgentDiagnostics diagnostics =
+                AgentDiagnostics.newBuilder().setError("why").build();
+        agent.send(ClientFrame.newBuilder()
+                .setRequestId(2)
+                .setRelayed(RelayedResponse.newBuilder().setRelayId(1).setDiagnostics(diagnostics))
+                .build());
+        assertEquals(diagnostics, reply.join().getOperator().getReplicaDiagnostics());
+
+        var _ = diagnose(ANONYMOUS.as(UserRole.OPERATOR, "ann", Caller.Proof.SECRET));
+        assertTrue(agent.receive().getRelayed().getDiagnostics().getCallerAuthenticated());
+    }
+
+    /** An agent of 0.7.0 reads any relayed request as one for truncated messages. */
+    @Test
+    void aResponseOfAnotherKindMeansThatTheAgentIsTooOld() throws Exception {
+        var reply = diagnose(ANONYMOUS);
+        agent.send(response(agent.receive().getRelayed().getRelayId()));
+
+        assertEquals(StatusCode.PRECONDITION_FAILED, reply.join().getStatus().getCode());
+        assertTrue(reply.join().getStatus().getMessage().contains("too old"));
     }
 
     @Test
@@ -153,7 +194,7 @@ class TruncationRelayTest {
     @Test
     void pendingRequestsAreBoundedAndFailWithTheConnection() throws Exception {
         var first = export(ANONYMOUS, 0);
-        for (int i = 1; i < TruncationRelay.MAX_PENDING; i++) {
+        for (int i = 1; i < AgentRelay.MAX_PENDING; i++) {
             export(ANONYMOUS, i);
         }
         assertEquals(

@@ -19,7 +19,6 @@ public record ClusterTotals(
         int replicasAlive,
         int replicasWithAgent,
         int groupsMixed,
-        int groupsNeverElected,
         int groupsWithoutMaster,
         int groupsPaused,
         int groupsFlapping,
@@ -34,8 +33,7 @@ public record ClusterTotals(
         long longestLagMs,
         long longestLagBytes,
         long shortestLeaseMs) {
-    public static final ClusterTotals NONE =
-            new ClusterTotals(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -1, -1, -1);
+    public static final ClusterTotals NONE = new ClusterTotals(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -1, -1, -1);
 
     public int replicasDead() {
         return replicas - replicasAlive;

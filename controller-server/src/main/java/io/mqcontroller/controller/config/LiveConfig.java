@@ -2,7 +2,6 @@ package io.mqcontroller.controller.config;
 
 import io.mqcontroller.controller.api.ConfigurationAccess;
 import io.mqcontroller.controller.config.EffectiveValues.Value;
-import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.shared.config.Secrets;
 import io.mqcontroller.shared.config.Setting;
 import java.io.IOException;
@@ -38,13 +37,6 @@ public final class LiveConfig implements ConfigurationAccess {
     /** Whether to notify brokers of new roles. */
     public boolean notifyBrokerRoleChanged() {
         return values.get(Settings.NOTIFY);
-    }
-
-    /** Whether this group is meant to have a single replica. */
-    public boolean expectsOneReplica(GroupKey group) {
-        return values.find(Settings.ONE_REPLICA)
-                .filter(names -> names.contains(group.toString()) || names.contains(group.brokerName()))
-                .isPresent();
     }
 
     public List<String> groupsWithOneReplica() {

@@ -61,12 +61,17 @@ public final class EligibilityReport {
 
     /** What the least harmful unclean election would cost, as a further clause; empty if none is possible or needed. */
     public static String atStake(BrokerGroup group, LivenessView live) {
-        Candidates candidates = new Candidates(group, live);
-        return UncleanPolicy.leastLoss(group, live)
-                .filter(id -> !candidates.members().contains(id))
+        return survivor(group, live)
                 .map(id ->
                         "; replica " + id + " is running, but " + shortfall(group, live, id) + "; " + BESIDES_MESSAGES)
                 .orElse("");
+    }
+
+    /** The running replica whose unclean election would lose least; empty if none is possible or needed. */
+    public static Optional<BrokerId> survivor(BrokerGroup group, LivenessView live) {
+        Candidates candidates = new Candidates(group, live);
+        return UncleanPolicy.leastLoss(group, live)
+                .filter(id -> !candidates.members().contains(id));
     }
 
     private static String shortfall(BrokerGroup group, LivenessView live, BrokerId id) {

@@ -3,7 +3,6 @@ package io.mqcontroller.controller.decide;
 import io.mqcontroller.controller.decide.GroupAssessment.Finding;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
-import io.mqcontroller.controller.state.GroupProblem;
 import io.mqcontroller.controller.state.GroupProblem.Reason;
 import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.Unfitness;
@@ -48,10 +47,9 @@ public record RejectedHistory(BrokerGroup group, LivenessView live, Function<Bro
     }
 
     /** What follows the group's name in the report of a problem whose cause is a suspect master; empty for other problems. */
-    public static Optional<String> text(GroupProblem problem) {
+    public static Optional<String> text(BrokerGroup group, Finding problem) {
         String effect = problem.reason() == Reason.TOO_FEW_IN_SYNC ? "accepts no writes: " : "cannot fail over: ";
-        return problem.group()
-                .master()
+        return group.master()
                 .filter(master ->
                         lacksSlaves(problem.reason()) && problem.replicas().equals(List.of(master)))
                 .map(master -> effect + advice(master));

@@ -1,39 +1,26 @@
 package io.mqcontroller.controller.liveness;
 
 import io.mqcontroller.controller.api.AgentRole;
-import io.mqcontroller.controller.api.AgentsView;
 import io.mqcontroller.controller.api.ControllerService.AgentHeartbeat;
-import io.mqcontroller.controller.api.GroupDeliveries;
-import io.mqcontroller.controller.api.GroupSends;
-import io.mqcontroller.controller.api.LogView;
-import io.mqcontroller.controller.api.SlaveLag;
-import io.mqcontroller.controller.api.SlaveView;
 import io.mqcontroller.controller.decide.AgentFacts;
 import io.mqcontroller.controller.decide.GroupHealth;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
-import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Unfitness;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.ClockReading;
 import io.mqcontroller.proto.controller.CompanionState;
 import io.mqcontroller.proto.controller.ConnectedClients;
 import io.mqcontroller.proto.controller.DurabilitySettings;
-import io.mqcontroller.proto.controller.LogComparison;
 import io.mqcontroller.proto.controller.LogState;
 import io.mqcontroller.proto.controller.ReplicaHealth;
-import io.mqcontroller.proto.controller.SendCounts;
 import io.mqcontroller.proto.controller.SlaveStatus;
 import io.mqcontroller.proto.controller.WorkProgress;
 import io.mqcontroller.shared.broker.Measurements;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.ToLongFunction;
 
 /** Table of the newest status of each agent. Soft state of the leader. */
 public final class AgentStatuses {
@@ -82,11 +69,6 @@ public final class AgentStatuses {
             return before.equals(now) ? before : now;
         }
     }
-
-    /** For how long a repaired corruption raises an alert: its cause may still be there. */
-    private static final long DIFFERENCE_SHOWN_MS = 3_600_000;
-
-    private static final int MAX_MEASURED_GROUPS = 100;
 
     private final Map<ReplicaKey, Said> agents = new HashMap<>();
     private final StartingBrokers starting = new StartingBrokers();
@@ -290,19 +272,6 @@ public final class AgentStatuses {
                                 - Measurements.failed(said.status.getHealth().getSends()));
     }
 
-    /** Whether the agent reports nothing that could be a problem in a group whose replicas are all alive and in sync. */
-    public boolean reportsNothingUnusual(BrokerGroup group, BrokerId id) {
-        Said said = agents.get(new ReplicaKey(group.key(), id));
-        return said == null
-                || (said.status.getDurability().getMinInSyncReplicas()
-                                < Math.max(2, group.replicas().size())
-                        && !isLogDamaged(said.status)
-                        && !hasFindings(said)
-                        && said.status.getStoreRejection().isEmpty()
-                        && !said.status.getDiskNearlyFull()
-                        && (!group.isMaster(id) || said.writableEpoch == group.masterEpoch()));
-    }
-
     /** For how long the replica's process had been registered at its newest heartbeat; 0: not known. */
     public long registeredMs(ReplicaKey key) {
         Said said = agents.get(key);
@@ -316,96 +285,5 @@ public final class AgentStatuses {
 
     public void clear() {
         agents.clear();
-    }
-
-    /**
-     * Totals over all agents. Forgets agents whose replicas have died.
-     *
-     * @param slaves of all groups
-     */
-    public AgentsView view(ReplicaLiveness liveness, List<SlaveView> slaves) {
-        agents.keySet().removeIf(key -> !liveness.isAlive(key.group(), key.id()));
-        int[] roles = new int[AgentRole.values().length];
-        long shortestLeaseMs = -1;
-        List<LogView> alarmingLogs = new ArrayList<>();
-        for (Map.Entry<ReplicaKey, Said> agent : agents.entrySet()) {
-            Said said = agent.getValue();
-            roles[said.role.ordinal()]++;
-            LogComparison log = said.status.getLogComparison();
-            boolean damaged = isLogDamaged(said.status);
-            if (damaged || (log.hasDifferenceMsAgo() && log.getDifferenceMsAgo() < DIFFERENCE_SHOWN_MS)) {
-                alarmingLogs.add(
-                        new LogView(agent.getKey().group(), agent.getKey().id(), log.getDifferences(), damaged));
-            }
-            if (said.role == AgentRole.MASTER) {
-                long leaseMs = said.leaseRemainingMs;
-                shortestLeaseMs = shortestLeaseMs < 0 ? leaseMs : Math.min(shortestLeaseMs, leaseMs);
-            }
-        }
-        return new AgentsView(
-                roles[AgentRole.MASTER.ordinal()],
-                roles[AgentRole.SLAVE.ordinal()],
-                roles[AgentRole.FENCED.ordinal()],
-                shortestLeaseMs,
-                count(slaves, SlaveLag.Source.CONNECTED),
-                count(slaves, SlaveLag.Source.NOT_CONNECTED),
-                longest(slaves, SlaveLag::ms),
-                longest(slaves, SlaveLag::bytes),
-                slaves,
-                alarmingLogs,
-                firstToExpire(),
-                recentSends(),
-                deliveries());
-    }
-
-    /** The lag of a slave that is copying is expected, and would hide that of the others. */
-    private static long longest(List<SlaveView> slaves, ToLongFunction<SlaveLag> lag) {
-        return slaves.stream()
-                .mapToLong(slave -> slave.state() == SlaveView.State.COPYING ? 0 : lag.applyAsLong(slave.lag()))
-                .max()
-                .orElse(-1);
-    }
-
-    private List<GroupSends> recentSends() {
-        Map<GroupKey, SendCounts> sums = new HashMap<>();
-        agents.forEach((key, said) -> {
-            SendCounts recent = said.status.getHealth().getRecentSends();
-            if (recent.getSerializedSize() > 0) {
-                sums.merge(key.group(), recent, GroupSends::sum);
-            }
-        });
-        return sums.entrySet().stream()
-                .map(sum -> new GroupSends(sum.getKey(), sum.getValue()))
-                .sorted(GroupSends.BY_INTEREST)
-                .limit(MAX_MEASURED_GROUPS)
-                .toList();
-    }
-
-    private List<GroupDeliveries> deliveries() {
-        Map<GroupKey, GroupDeliveries> sums = new HashMap<>();
-        agents.forEach((key, said) -> GroupDeliveries.of(key.group(), said.status.getHealth())
-                .ifPresent(one -> sums.merge(key.group(), one, GroupDeliveries::plus)));
-        return sums.values().stream()
-                .sorted(GroupDeliveries.BY_INTEREST)
-                .limit(MAX_MEASURED_GROUPS)
-                .toList();
-    }
-
-    /** Ties are broken by name, because a series that changed its labels would restart the alert's timer. */
-    private Optional<AgentsView.Certificate> firstToExpire() {
-        return agents.entrySet().stream()
-                .filter(agent -> agent.getValue().status.getCertificateExpiryMs() > 0)
-                .map(agent -> new AgentsView.Certificate(
-                        agent.getKey().group(),
-                        agent.getKey().id(),
-                        agent.getValue().status.getCertificateExpiryMs()))
-                .min(Comparator.comparingLong(AgentsView.Certificate::expiryMs)
-                        .thenComparing(AgentsView.Certificate::group)
-                        .thenComparing(AgentsView.Certificate::id));
-    }
-
-    private static int count(List<SlaveView> slaves, SlaveLag.Source source) {
-        return (int)
-                slaves.stream().filter(slave -> slave.lag().source() == source).count();
     }
 }

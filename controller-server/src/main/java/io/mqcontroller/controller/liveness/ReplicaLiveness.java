@@ -418,21 +418,6 @@ public final class ReplicaLiveness {
         return life == null ? Fitness.FIT : life.fitness;
     }
 
-    /** Whether the replica reports itself fit, no unknown epoch, and a log with the backlog of all members. */
-    public boolean reportsNothingUnusual(BrokerGroup group, BrokerId id) {
-        ReplicaLife life = find(group.key(), id);
-        if (life == null) {
-            return true;
-        }
-        for (BrokerId member : group.syncStateSet().members()) {
-            ReplicaLife other = find(group.key(), member);
-            if (other != null && life.candidacy.lacksBacklogOf(other.candidacy)) {
-                return false;
-            }
-        }
-        return life.fitness == Fitness.FIT && life.epoch <= group.masterEpoch();
-    }
-
     /** Time since the newest heartbeat that any controller heard, or -1 without one. */
     public long silentMsOf(GroupKey group, BrokerId id, long nowMs) {
         ReplicaLife life = find(group, id);

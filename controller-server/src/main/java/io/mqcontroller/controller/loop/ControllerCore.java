@@ -56,12 +56,9 @@ import io.mqcontroller.controller.replication.SnapshotCodec;
 import io.mqcontroller.controller.replication.StateCheckpoint;
 import io.mqcontroller.controller.replication.UnreadableRecordException;
 import io.mqcontroller.controller.reports.GroupDetails;
-import io.mqcontroller.controller.reports.GroupProblemFinder;
 import io.mqcontroller.controller.reports.GroupReader;
-import io.mqcontroller.controller.reports.GroupReporter;
 import io.mqcontroller.controller.reports.GroupStatusBuilder;
 import io.mqcontroller.controller.reports.SlaveLags;
-import io.mqcontroller.controller.reports.ViewBuilder;
 import io.mqcontroller.controller.reports.ViewRefresh;
 import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.Fitness;
@@ -102,7 +99,6 @@ public final class ControllerCore {
     private final MasterLeases leases;
     private final AgentStatuses agents = new AgentStatuses();
     private final SlaveLags lags;
-    private final GroupProblemFinder problems;
     private final SwitchOvers switchOvers;
     private final GroupAssessor assessor;
     private final Drains drains;
@@ -173,18 +169,10 @@ public final class ControllerCore {
         RecordCorrections corrections = new RecordCorrections(clock, log, liveness, elections, leases);
         switchOvers = new SwitchOvers(clock, log, liveness, agents, causes, observer);
         assessor = new GroupAssessor(clock, log, liveness, agents, elections, switchOvers);
-        problems = new GroupProblemFinder(liveness, agents, assessor, identities, brake, log);
         reader = new GroupReader(
                 clock, log, liveness, agents, lags, elections, switchOvers, identities, assessor, this::quorum);
         GroupStatusBuilder statuses = new GroupStatusBuilder(clock, assessor);
-        view = new ViewRefresh(
-                clock,
-                log,
-                liveness,
-                agents,
-                reader,
-                statuses,
-                () -> new ViewBuilder(log, liveness, lags, problems, clock.nowMs()));
+        view = new ViewRefresh(clock, log, liveness, agents, brake, reader, statuses);
         drains = new Drains(clock, log, switchOvers, assessor, observer);
         logs = new LogContradictions(log, liveness);
         SyncStateSets syncStateSets =
@@ -242,8 +230,7 @@ public final class ControllerCore {
                         replicaEvents,
                         observer),
                 new EndedBrokers(clock, log, liveness, elections, leases, assessor, replicaEvents, observer),
-                new GroupDetails(
-                        clock, liveness, elections, leases, agents, assessor, logs, lags, reader, statuses, view),
+                new GroupDetails(clock, liveness, elections, leases, agents, assessor, logs, reader, statuses, view),
                 logOrders,
                 identities,
                 admissions,
@@ -401,11 +388,6 @@ public final class ControllerCore {
                 capture.answer().accept(out -> SnapshotCodec.write(captured, events, out));
             }
             case ControllerEvent.StateAt wanted -> wanted.answer().accept(recentStates.upTo(wanted.index()));
-            case ControllerEvent.OverviewWanted wanted ->
-                wanted.answer().accept(new GroupReporter(log, liveness, lags, assessor, clock).overview());
-            case ControllerEvent.LivesWanted wanted ->
-                wanted.answer()
-                        .accept(new GroupReporter(log, liveness, lags, assessor, clock).livesOf(wanted.groups()));
             case ControllerEvent.Restore restore -> onRestore(restore);
         }
     }

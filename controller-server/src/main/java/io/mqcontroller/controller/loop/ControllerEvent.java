@@ -3,13 +3,9 @@ package io.mqcontroller.controller.loop;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerService.AgentHeartbeat;
 import io.mqcontroller.controller.api.ControllerService.Heartbeat;
-import io.mqcontroller.controller.api.GroupsOverview;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.decide.ElectionPolicy;
 import io.mqcontroller.controller.replication.ReplicatedState;
-import io.mqcontroller.controller.state.BrokerGroup;
-import io.mqcontroller.controller.state.BrokerId;
-import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.raft.core.Bytes;
 import io.mqcontroller.raft.core.Entry;
@@ -21,7 +17,6 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.function.Consumer;
 
 /** Input events of the controller loop. */
@@ -126,18 +121,6 @@ public sealed interface ControllerEvent {
      * result if that state is no longer kept.
      */
     record StateAt(long index, Consumer<Optional<ReplicatedState>> answer) implements ControllerEvent {}
-
-    /** Request for an overview of all groups, without liveness, which is requested in parts. */
-    record OverviewWanted(Consumer<GroupsOverview> answer) implements ControllerEvent {}
-
-    /** Request for the liveness of the replicas of some groups. */
-    record LivesWanted(
-            List<BrokerGroup> groups, Consumer<Map<GroupKey, SortedMap<BrokerId, GroupsOverview.Life>>> answer)
-            implements ControllerEvent {
-        public LivesWanted {
-            groups = List.copyOf(groups);
-        }
-    }
 
     /** Raft replaces the state by a snapshot. {@code answer} gets null, or the error that kept it from being read. */
     record Restore(InputStream content, Consumer<Throwable> answer) implements ControllerEvent {}

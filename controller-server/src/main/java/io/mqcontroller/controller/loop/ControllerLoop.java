@@ -3,7 +3,6 @@ package io.mqcontroller.controller.loop;
 import io.mqcontroller.controller.api.ControllerObserver;
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.ControllerView;
-import io.mqcontroller.controller.api.GroupsOverview;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.api.RoleNotifier;
 import io.mqcontroller.controller.decide.ElectionPolicy;
@@ -126,14 +125,6 @@ public final class ControllerLoop implements AutoCloseable, LoopService.EventQue
             state.complete(Optional.empty());
         }
         return state;
-    }
-
-    /**
-     * An overview of all groups, gathered in parts; fails if the mailbox is full. Completed on the loop's thread, or
-     * never if the loop ends before.
-     */
-    public CompletionStage<GroupsOverview> overview() {
-        return OverviewInParts.begin(event -> offer(event, "overview"));
     }
 
     /** Number of events that wait for the loop; any thread. */

@@ -80,15 +80,9 @@ public final class FlappingBrake {
         return new Flapping(counted.size(), excess < 0 ? 0 : Math.min(maxBackoffMs, FIRST_BACKOFF_MS << excess));
     }
 
-    /** The groups that flap now, in order. Forgets the groups without a recent election. */
-    public List<GroupKey> flappingGroups() {
+    /** Forgets the groups without a recent election. */
+    public void forgetOld() {
         recent.values().removeIf(known -> !isRecent(known.getLast()));
-        return recent.entrySet().stream()
-                .filter(group -> group.getValue().size() >= Flapping.THRESHOLD
-                        && of(group.getKey()).isFlapping())
-                .map(Map.Entry::getKey)
-                .sorted()
-                .toList();
     }
 
     private boolean isRecent(Deposed deposed) {

@@ -4,7 +4,6 @@ import static io.mqcontroller.controller.reports.StateMessages.id;
 import static io.mqcontroller.controller.reports.StateMessages.ids;
 
 import io.mqcontroller.controller.api.ControllerService.GroupQuery;
-import io.mqcontroller.controller.api.SlaveLag;
 import io.mqcontroller.controller.decide.Candidates;
 import io.mqcontroller.controller.decide.Decision;
 import io.mqcontroller.controller.decide.ElectMaster;
@@ -62,7 +61,6 @@ public final class GroupDetails {
     private final AgentStatuses agents;
     private final GroupAssessor assessor;
     private final LogContradictions logs;
-    private final SlaveLags lags;
     private final GroupReader reader;
     private final GroupStatusBuilder builder;
     private final ViewRefresh view;
@@ -75,7 +73,6 @@ public final class GroupDetails {
             AgentStatuses agents,
             GroupAssessor assessor,
             LogContradictions logs,
-            SlaveLags lags,
             GroupReader reader,
             GroupStatusBuilder builder,
             ViewRefresh view) {
@@ -86,7 +83,6 @@ public final class GroupDetails {
         this.agents = agents;
         this.assessor = assessor;
         this.logs = logs;
-        this.lags = lags;
         this.reader = reader;
         this.builder = builder;
         this.view = view;
@@ -215,7 +211,8 @@ public final class GroupDetails {
     }
 
     private GroupStatus.Builder details(BrokerGroup group, ClusterMetadata state, GroupQuery query) {
-        GroupInputs inputs = reader.read(group, state).inputs();
+        GroupReader.Reading reading = reader.read(group, state);
+        GroupInputs inputs = reading.inputs();
         Optional<Judged> last = view.lastOf(group.key());
         // A list saves time with the statuses that are still valid. Tools act on a single group, so that is always
         // judged again.
@@ -231,7 +228,10 @@ public final class GroupDetails {
                 .setTroubleReason(StateMessages.of(trouble))
                 .clearReplicas();
         addForecasts(message.getAssessmentBuilder(), assessment, query.options());
-        judged.status().getReplicasList().forEach(replica -> message.addReplicas(details(assessment, replica)));
+        for (int i = 0; i < inputs.replicas().size(); i++) {
+            message.addReplicas(details(assessment, judged.status().getReplicas(i))
+                    .setLag(StateMessages.of(reading.counters().get(i).lag())));
+        }
         if (message.hasProblem()) {
             message.setProblem(builder.explain(judged, message.getProblem(), query.site()));
         }
@@ -269,7 +269,6 @@ public final class GroupDetails {
                 .setNotElectableReason(StateMessages.of(notElectable))
                 .setNotInSync(notInSync.text())
                 .setNotInSyncReason(StateMessages.of(notInSync))
-                .setLag(StateMessages.of(group.isMaster(id) ? SlaveLag.UNKNOWN : lags.of(group, id, clock.nowMs())))
                 .setLeaseRemainingMs(agents.leaseRemainingMs(key));
         if (report.alive() && agents.registeredMs(key) > 0) {
             message.setRegisteredMs(agents.registeredMs(key) + report.silentMs());

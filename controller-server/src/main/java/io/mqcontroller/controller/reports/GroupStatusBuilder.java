@@ -21,7 +21,6 @@ import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupProblem.Health;
 import io.mqcontroller.controller.state.GroupProblem.Reason;
 import io.mqcontroller.controller.state.Lifecycle;
-import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.LossTotal;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.Replica;
@@ -309,23 +308,7 @@ public final class GroupStatusBuilder {
         GroupInputs inputs = judged.inputs();
         Dated problem = worst(inputs, judged.problems(), reason -> reason.name().equals(brief.getCode()))
                 .orElseThrow();
-        GroupAssessment assessment = assessor.assess(inputs.group());
-        return ProblemWords.explain(
-                        new io.mqcontroller.controller.state.GroupProblem(
-                                inputs.group(),
-                                inputs.cluster().leading() ? assessment.live() : LivenessView.EMPTY,
-                                problem.reason(),
-                                problem.finding().replicas(),
-                                0,
-                                inputs.pause(),
-                                Optional.empty(),
-                                assessment.copies(),
-                                problem.finding().detail()),
-                        problem.sinceWallMs(),
-                        site)
-                .toBuilder()
-                .mergeFrom(brief)
-                .build();
+        return new ProblemWords(inputs, problem.finding(), assessor.assess(inputs.group())).addTo(brief, site);
     }
 
     @SuppressWarnings("unchecked") // Only a message of the same type is equal.

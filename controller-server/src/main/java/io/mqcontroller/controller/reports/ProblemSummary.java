@@ -1,5 +1,6 @@
 package io.mqcontroller.controller.reports;
 
+import io.mqcontroller.controller.api.ControllerView;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.GroupProblem.Effect;
@@ -90,7 +91,7 @@ final class ProblemSummary {
                     .setFailsHealth(false)
                     .build();
         } else {
-            say(summary, "UNKNOWN", Severity.WARNING, "The state of the groups is not known to this controller");
+            summary.mergeFrom(ControllerView.EMPTY.summary());
         }
         return summary.setFailsHealth(!leading || worst.isEmpty() || failsHealth(groups))
                 .build();

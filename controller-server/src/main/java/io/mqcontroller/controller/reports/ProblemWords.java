@@ -3,21 +3,28 @@ package io.mqcontroller.controller.reports;
 import io.mqcontroller.controller.decide.Candidates;
 import io.mqcontroller.controller.decide.ConvertedGroup;
 import io.mqcontroller.controller.decide.EligibilityReport;
+import io.mqcontroller.controller.decide.GroupAssessment;
+import io.mqcontroller.controller.decide.GroupAssessment.Finding;
 import io.mqcontroller.controller.decide.RejectedHistory;
 import io.mqcontroller.controller.decide.UncleanPolicy;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ElectionPause;
-import io.mqcontroller.controller.state.GroupProblem;
+import io.mqcontroller.controller.state.GroupProblem.Copies;
+import io.mqcontroller.controller.state.GroupProblem.Reason;
+import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.ReplicaReport;
+import io.mqcontroller.proto.controller.GroupProblem;
 import io.mqcontroller.proto.controller.ProblemStep;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -30,33 +37,55 @@ final class ProblemWords {
     private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[A-Za-z0-9._/:@%+=-]+");
     private static final String RUNBOOKS = "/runbooks/";
 
-    private final GroupProblem problem;
+    private final GroupInputs inputs;
+    private final Finding problem;
     private final BrokerGroup group;
+    private final LivenessView live;
+    private final Copies copies;
 
     /** Its name as an argument of a command. */
     private final String name;
 
-    private ProblemWords(GroupProblem problem) {
+    /** Lists the values of {@code MentionedReplica.state}. The names are codes that users rely on. */
+    enum Mention {
+        DOWN("down"),
+        STARTING("starting"),
+        ALIVE("alive"),
+        UNFIT("alive, but unfit"),
+        RESIGNED("alive, but has resigned"),
+        LEARNER("a learner"),
+        NOT_IN_SYNC("alive, but not in sync"),
+        LACKS_BACKLOG("alive, but lacks unconsumed messages");
+
+        private final String text;
+
+        Mention(String text) {
+            this.text = text;
+        }
+    }
+
+    /** @param assessment of the same turn as the inputs */
+    ProblemWords(GroupInputs inputs, Finding problem, GroupAssessment assessment) {
+        this.inputs = inputs;
         this.problem = problem;
-        group = problem.group();
+        group = inputs.group();
+        // A follower's assessment only presumes that the replicas are alive.
+        live = inputs.cluster().leading() ? assessment.live() : LivenessView.EMPTY;
+        copies = assessment.copies();
         name = quoted(group.key().toString());
     }
 
     /** The text begins with the group's name. The steps are in order of the harm that they can do. */
-    static io.mqcontroller.proto.controller.GroupProblem explain(GroupProblem problem, long sinceWallMs, String site) {
-        ProblemWords words = new ProblemWords(problem);
-        BrokerGroup group = problem.group();
-        Collection<BrokerId> mentioned = words.mentioned();
-        Optional<String> suspect = RejectedHistory.text(problem);
-        var message = io.mqcontroller.proto.controller.GroupProblem.newBuilder()
+    GroupProblem addTo(GroupProblem brief, String site) {
+        Collection<BrokerId> mentioned = mentioned();
+        Optional<String> suspect = RejectedHistory.text(group, problem);
+        GroupProblem.Builder message = brief.toBuilder()
                 .setGroup(StateMessages.of(group.key()))
-                .setCode(problem.reason().name())
-                .setSeverity(problem.reason().effect().severity().code())
-                .setSinceWallMs(sinceWallMs)
-                .setText(group.key() + " " + suspect.orElseGet(() -> words.text(mentioned))
+                .setText(group.key() + " " + suspect.orElseGet(() -> text(mentioned))
                         + (problem.detail().isEmpty() ? "" : ": " + problem.detail()))
+                .putAllValues(values(mentioned))
                 .setDetail(problem.detail())
-                .addAllSteps(words.steps(mentioned))
+                .addAllSteps(steps(mentioned))
                 .setRunbook(site
                         + RUNBOOKS
                         + (suspect.isPresent()
@@ -64,12 +93,46 @@ final class ProblemWords {
                                 : problem.reason().alert().runbook()))
                 .setMaster(StateMessages.id(group.master()))
                 .addAllSyncStateSet(StateMessages.ids(group.syncStateSet().members()));
+        suspect.ifPresent(_ -> message.putValues("suspectMaster", master()));
         mentioned.forEach(id -> message.addReplicasBuilder()
                 .setBrokerId(id.value())
                 .setAddress(group.replicas().get(id).address())
-                .setAlive(problem.live().isAlive(id))
-                .setInSync(group.syncStateSet().contains(id)));
+                .setAlive(live.isAlive(id))
+                .setInSync(group.syncStateSet().contains(id))
+                .setState(inputs.cluster().leading() ? state(id).name() : ""));
         return message.build();
+    }
+
+    /** The variable parts of {@link #text}. */
+    private Map<String, String> values(Collection<BrokerId> mentioned) {
+        Map<String, String> values = new TreeMap<>();
+        values.put("ids", numbers(mentioned));
+        values.put("master", master());
+        values.put("masterEpoch", Integer.toString(group.masterEpoch()));
+        Reason reason = problem.reason();
+        if (reason == Reason.NO_MASTER) {
+            EligibilityReport.survivor(group, live).ifPresent(id -> values.put("survivor", id.toString()));
+        } else if (reason == Reason.TOO_FEW_IN_SYNC) {
+            values.put("inSync", Integer.toString(copies.inSync()));
+            values.put("required", Integer.toString(copies.required()));
+            values.put("formerMembers", numbers(group.formerMembers()));
+        } else if (reason == Reason.FIRST_ELECTION_WAITS) {
+            oldMaster().ifPresent(address -> values.put("oldMaster", address));
+        } else if (reason == Reason.MESSAGES_LOST) {
+            values.put(
+                    "losses",
+                    Long.toString(
+                            group.losses().stream().filter(MessageLoss::isOpen).count()));
+        }
+        inputs.pause().ifPresent(pause -> {
+            values.put("until", Long.toString(pause.untilWallMs()));
+            values.put("reason", pause.reason());
+        });
+        return values;
+    }
+
+    private static ProblemStep with(String key, Object value, ProblemStep step) {
+        return step.toBuilder().putValues(key, value.toString()).build();
     }
 
     private static ProblemStep step(StepKind kind, String text, String command, String risk) {
@@ -93,7 +156,7 @@ final class ProblemWords {
 
     private Collection<BrokerId> worthStarting() {
         SortedSet<BrokerId> ids = new TreeSet<>(group.syncStateSet().members());
-        ids.addAll(new Candidates(group, problem.live()).stoppedWithEverything());
+        ids.addAll(new Candidates(group, live).stoppedWithEverything());
         return ids;
     }
 
@@ -101,7 +164,7 @@ final class ProblemWords {
         return switch (problem.reason()) {
             case NO_MASTER ->
                 "has no master, so it accepts no writes: no replica that has all acknowledged messages can be elected"
-                        + states(mentioned) + EligibilityReport.atStake(group, problem.live());
+                        + states(mentioned) + EligibilityReport.atStake(group, live);
             case ELECTION_WAITS ->
                 "has lost its master; another replica will be elected once the old master can no longer accept writes";
             case FAILOVER_PAUSED -> "has no live master, so it accepts no writes: " + paused();
@@ -122,8 +185,7 @@ final class ProblemWords {
             case NO_ROUTE -> "has no usable route, so producers cannot reach its master";
             case CHECK_FAILED -> "accepts writes, but a background check fails";
             case DISK_NEARLY_FULL -> "accepts writes, but is running out of disk space on " + ids(mentioned);
-            case TOO_FEW_IN_SYNC ->
-                "accepts no writes: " + problem.copies().text() + states(mentioned) + formerMembers();
+            case TOO_FEW_IN_SYNC -> "accepts no writes: " + copies.text() + states(mentioned) + formerMembers();
             case TOO_FEW_AFTER_FAILOVER ->
                 "accepts writes, but would reject them after a failover: fewer replicas than minInSyncReplicas would remain"
                         + states(mentioned);
@@ -135,13 +197,16 @@ final class ProblemWords {
             case NO_OTHER_IN_SYNC ->
                 "accepts writes, but no replica could take over from master " + master() + states(mentioned);
             case ONE_REPLICA -> "accepts writes, but has only one replica, so it cannot fail over";
-            case REPLICA_DEAD -> worksBut() + idsAre(mentioned) + " down";
+            case REPLICA_DEAD ->
+                worksBut()
+                        + idsAre(mentioned)
+                        + (mentioned.stream().allMatch(this::isStarting) ? " starting" : " down");
             case REPLICA_NOT_IN_SYNC -> worksBut() + idsAre(mentioned) + " out of sync";
         };
     }
 
     private Optional<String> oldMaster() {
-        return new ConvertedGroup(group, problem.live()).missingMaster();
+        return new ConvertedGroup(group, live).missingMaster();
     }
 
     private String missingMaster() {
@@ -159,11 +224,11 @@ final class ProblemWords {
     }
 
     private String worksBut() {
-        return problem.pause().isPresent() ? "accepts writes, but " : "accepts writes and can fail over, but ";
+        return inputs.pause().isPresent() ? "accepts writes, but " : "accepts writes and can fail over, but ";
     }
 
     private String paused() {
-        ElectionPause pause = problem.pause().orElseThrow();
+        ElectionPause pause = inputs.pause().orElseThrow();
         return "automatic elections are paused until " + Instant.ofEpochSecond(pause.untilWallMs() / 1_000)
                 + (pause.reason().isEmpty() ? "" : " (" + pause.reason() + ")");
     }
@@ -182,9 +247,7 @@ final class ProblemWords {
                 "Check what was lost, and which replica has saved it.",
                 "mqctl group truncated list " + name,
                 ""));
-        startAgain(
-                steps,
-                holders.stream().filter(id -> !problem.live().isAlive(id)).toList());
+        startAgain(steps, holders.stream().filter(id -> !live.isAlive(id)).toList());
         if (group.losses().stream()
                 .anyMatch(loss -> loss.isOpen() && loss.truncation().isPresent())) {
             steps.add(step(
@@ -207,37 +270,42 @@ final class ProblemWords {
 
     /** For instance {@code " (replica 1 is dead, replica 2 is alive)"}. */
     private String states(Collection<BrokerId> ids) {
-        if (ids.isEmpty() || problem.live().reports().isEmpty()) {
+        if (ids.isEmpty() || live.reports().isEmpty()) {
             return "";
         }
         return ids.stream()
-                .map(id -> "replica " + id + " is " + state(id))
+                .map(id -> "replica " + id + " is " + state(id).text)
                 .collect(Collectors.joining(", ", " (", ")"));
     }
 
-    private String state(BrokerId id) {
-        ReplicaReport report = problem.live().of(id);
+    private Mention state(BrokerId id) {
+        ReplicaReport report = live.of(id);
         if (!report.alive()) {
-            return "down";
+            return isStarting(id) ? Mention.STARTING : Mention.DOWN;
         }
         return switch (report.fitness()) {
-            case UNFIT -> "alive, but unfit";
-            case RESIGNED -> "alive, but has resigned";
-            case LEARNER -> "a learner";
+            case UNFIT -> Mention.UNFIT;
+            case RESIGNED -> Mention.RESIGNED;
+            case LEARNER -> Mention.LEARNER;
             case FIT -> {
                 if (!group.syncStateSet().contains(id)) {
-                    yield "alive, but not in sync";
+                    yield Mention.NOT_IN_SYNC;
                 }
-                yield new Candidates(group, problem.live()).lacksBacklog(id)
-                        ? "alive, but lacks unconsumed messages"
-                        : "alive";
+                yield new Candidates(group, live).lacksBacklog(id) ? Mention.LACKS_BACKLOG : Mention.ALIVE;
             }
         };
     }
 
+    private boolean isStarting(BrokerId id) {
+        return inputs.replicas().get(inputs.indexOf(id)).starting();
+    }
+
+    private static String numbers(Collection<BrokerId> ids) {
+        return ids.stream().map(BrokerId::toString).collect(Collectors.joining(", "));
+    }
+
     private static String ids(Collection<BrokerId> ids) {
-        return (ids.size() == 1 ? "replica " : "replicas ")
-                + ids.stream().map(BrokerId::toString).collect(Collectors.joining(", "));
+        return (ids.size() == 1 ? "replica " : "replicas ") + numbers(ids);
     }
 
     private static String idsAre(Collection<BrokerId> ids) {
@@ -251,8 +319,7 @@ final class ProblemWords {
                 "Check which replicas are alive and in sync, and what prevents an election.",
                 "mqctl group describe " + name,
                 ""));
-        List<BrokerId> dead =
-                mentioned.stream().filter(id -> !problem.live().isAlive(id)).toList();
+        List<BrokerId> dead = mentioned.stream().filter(id -> !live.isAlive(id)).toList();
         switch (problem.reason()) {
             case NO_MASTER -> {
                 startAgain(steps, dead);
@@ -266,19 +333,22 @@ final class ProblemWords {
                 steps.add(step(
                         StepKind.RESUME_ELECTIONS,
                         "When the maintenance is over, resume automatic elections.",
-                        problem.pause().orElseThrow().allGroups() ? "mqctl resume" : "mqctl resume " + name,
+                        inputs.pause().orElseThrow().allGroups() ? "mqctl resume" : "mqctl resume " + name,
                         ""));
             }
             case FIRST_ELECTION_WAITS -> {
                 oldMaster()
-                        .ifPresent(address -> steps.add(step(
-                                StepKind.START_OLD_MASTER,
-                                "Start the old master " + address + " in controller mode.",
-                                "",
-                                "")));
+                        .ifPresent(address -> steps.add(with(
+                                "address",
+                                address,
+                                step(
+                                        StepKind.START_OLD_MASTER,
+                                        "Start the old master " + address + " in controller mode.",
+                                        "",
+                                        ""))));
                 startAgain(steps, dead);
                 mentioned.stream()
-                        .filter(problem.live()::isAlive)
+                        .filter(live::isAlive)
                         .findFirst()
                         .ifPresent(id -> steps.add(step(
                                 StepKind.FORESEE_FIRST_ELECTION,
@@ -287,11 +357,14 @@ final class ProblemWords {
                                 "")));
             }
             case LOG_DAMAGED ->
-                mentioned.forEach(id -> steps.add(step(
-                        StepKind.REPAIR_LOG,
-                        "Have replica " + id + " replicate the corrupt range again, and check its disk.",
-                        "mqctl group repair " + name + " --id " + id,
-                        "")));
+                mentioned.forEach(id -> steps.add(with(
+                        "id",
+                        id,
+                        step(
+                                StepKind.REPAIR_LOG,
+                                "Have replica " + id + " replicate the corrupt range again, and check its disk.",
+                                "mqctl group repair " + name + " --id " + id,
+                                ""))));
             case NO_OTHER_IN_SYNC, REPLICA_DEAD -> {
                 startAgain(steps, dead);
                 remove(steps, dead);
@@ -348,31 +421,48 @@ final class ProblemWords {
         return steps;
     }
 
+    /** A restart would throw away the progress of a broker that is loading its store. */
     private void startAgain(List<ProblemStep> steps, Collection<BrokerId> dead) {
-        if (!dead.isEmpty()) {
-            String where = dead.stream()
-                    .map(id -> id + " at " + group.replicas().get(id).address())
-                    .collect(Collectors.joining(", "));
-            steps.add(step(
-                    StepKind.START_REPLICAS,
-                    (dead.size() == 1 ? "Restart broker " : "Restart brokers ") + where + ".",
-                    "",
-                    ""));
+        List<BrokerId> starting = dead.stream().filter(this::isStarting).toList();
+        List<BrokerId> stopped = dead.stream().filter(id -> !isStarting(id)).toList();
+        if (!starting.isEmpty()) {
+            steps.add(stepAbout(starting, StepKind.AWAIT_START, "Wait for the start of"));
+        }
+        if (!stopped.isEmpty()) {
+            steps.add(stepAbout(stopped, StepKind.START_REPLICAS, "Restart"));
         }
     }
 
+    private ProblemStep stepAbout(List<BrokerId> brokers, StepKind kind, String verb) {
+        String where = brokers.stream()
+                .map(id -> id + " at " + group.replicas().get(id).address())
+                .collect(Collectors.joining(", "));
+        return with(
+                "where",
+                where,
+                step(kind, verb + (brokers.size() == 1 ? " broker " : " brokers ") + where + ".", "", ""));
+    }
+
     private void remove(List<ProblemStep> steps, Collection<BrokerId> dead) {
-        dead.forEach(id -> steps.add(step(
-                StepKind.REMOVE_REPLICA,
-                "Only if replica " + id + " is lost permanently: remove it, or start an empty broker in its place.",
-                "mqctl group clean " + name + " " + id + " --yes",
-                "Messages that only this replica has are lost. The replica cannot return under the same id."
-                        + " With fewer than three replicas, an unset minInSyncReplicas returns to 1.")));
+        dead.stream()
+                .filter(id -> !isStarting(id))
+                .forEach(
+                        id -> steps.add(
+                                with(
+                                        "id",
+                                        id,
+                                        step(
+                                                StepKind.REMOVE_REPLICA,
+                                                "Only if replica " + id
+                                                        + " is lost permanently: remove it, or start an empty broker in its place.",
+                                                "mqctl group clean " + name + " " + id + " --yes",
+                                                "Messages that only this replica has are lost. The replica cannot return under the same id."
+                                                        + " With fewer than three replicas, an unset minInSyncReplicas returns to 1."))));
     }
 
     private void afterLossOfAll(List<ProblemStep> steps) {
-        Candidates candidates = new Candidates(group, problem.live());
-        if (UncleanPolicy.leastLoss(group, problem.live())
+        Candidates candidates = new Candidates(group, live);
+        if (UncleanPolicy.leastLoss(group, live)
                 .filter(id -> !candidates.isClean(id))
                 .isPresent()) {
             steps.add(step(
@@ -386,7 +476,7 @@ final class ProblemWords {
                     "mqctl group elect " + name + " --unclean --yes",
                     "Acknowledged messages that the new master lacks are lost."));
         }
-        if (group.replicas().keySet().stream().noneMatch(problem.live()::isAlive)) {
+        if (group.replicas().keySet().stream().noneMatch(id -> live.isAlive(id) || isStarting(id))) {
             steps.add(step(
                     StepKind.REMOVE_GROUP,
                     "Only if the group is no longer needed: remove it.",

@@ -7,6 +7,7 @@ import org.jspecify.annotations.NullMarked;
 public enum StepKind {
     LOOK,
     START_REPLICAS,
+    AWAIT_START,
     ADD_REPLICA,
     REPAIR_LOG,
     FREE_DISK_SPACE,

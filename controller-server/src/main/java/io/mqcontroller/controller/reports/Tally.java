@@ -28,7 +28,6 @@ final class Tally {
     private int alive;
     private int withAgent;
     private int mixed;
-    private int neverElected;
     private int withoutMaster;
     private int paused;
     private int flapping;
@@ -51,7 +50,6 @@ final class Tally {
             withAgent += replica.agent() ? 1 : 0;
         }
         mixed += group.isMixed() ? 1 : 0;
-        neverElected += group.everElected() ? 0 : 1;
         withoutMaster += group.everElected() && group.master().isEmpty() ? 1 : 0;
         paused += inputs.pause().isPresent() ? 1 : 0;
         flapping += inputs.flapping().isFlapping() ? 1 : 0;
@@ -109,7 +107,6 @@ final class Tally {
                 alive,
                 withAgent,
                 mixed,
-                neverElected,
                 withoutMaster,
                 paused,
                 flapping,

@@ -5,6 +5,7 @@ import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
+import io.mqcontroller.controller.mastership.FlappingBrake;
 import io.mqcontroller.controller.replication.DecisionLog;
 import io.mqcontroller.controller.reports.GroupStatusBuilder.Judged;
 import io.mqcontroller.controller.state.BrokerGroup;
@@ -48,9 +49,9 @@ public final class ViewRefresh {
     private final DecisionLog log;
     private final ReplicaLiveness liveness;
     private final AgentStatuses agents;
+    private final FlappingBrake brake;
     private final GroupReader reader;
     private final GroupStatusBuilder builder;
-    private final java.util.function.Supplier<ViewBuilder> legacy;
 
     /** The newest result for each group. It outlasts an abandoned pass, so that no work is lost. */
     private final Map<GroupKey, Judged> judged = new HashMap<>();
@@ -72,16 +73,16 @@ public final class ViewRefresh {
             DecisionLog log,
             ReplicaLiveness liveness,
             AgentStatuses agents,
+            FlappingBrake brake,
             GroupReader reader,
-            GroupStatusBuilder builder,
-            java.util.function.Supplier<ViewBuilder> legacy) {
+            GroupStatusBuilder builder) {
         this.clock = clock;
         this.log = log;
         this.liveness = liveness;
         this.agents = agents;
+        this.brake = brake;
         this.reader = reader;
         this.builder = builder;
-        this.legacy = legacy;
     }
 
     public ControllerView view() {
@@ -266,16 +267,21 @@ public final class ViewRefresh {
             // Locals, so that the view does not keep this pass in memory.
             List<GroupStatus> all = visited;
             List<List<ReplicaCounters>> measured = counters;
-            ViewBuilder old = legacy.get();
-            old.addSome(Integer.MAX_VALUE);
-            view = old.build(log, agents)
-                    .with(
-                            statuses,
-                            () -> IntStream.range(0, all.size())
-                                    .mapToObj(i -> ReplicaCounters.addTo(all.get(i), measured.get(i))),
-                            problems.equals(view.summary()) ? view.summary() : problems,
-                            tally.totals(),
-                            tally.recentSends());
+            view = new ControllerView(
+                    metadata,
+                    cluster.leading(),
+                    log.term(),
+                    log.leader(),
+                    statuses,
+                    () -> IntStream.range(0, all.size())
+                            .mapToObj(i -> ReplicaCounters.addTo(all.get(i), measured.get(i))),
+                    problems.equals(view.summary()) ? view.summary() : problems,
+                    tally.totals(),
+                    tally.recentSends(),
+                    liveness.waiting().all(clock.nowMs()),
+                    log.inflightProposals(),
+                    log.pendingReplies());
+            brake.forgetOld();
             explained = explainedNow;
             clusterOfView = cluster;
             asOfMs = beganMs;

@@ -1,5 +1,5 @@
 /**
- * Reports on groups for operators, the console and metrics, made from replicated state and liveness.
+ * Builds the status of each group from replicated state and liveness, and keeps the view of all groups current.
  *
  * <p>Owned by the controller loop. Imports {@code mastership} and what lies below it.
  */

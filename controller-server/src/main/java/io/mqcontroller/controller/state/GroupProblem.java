@@ -1,56 +1,19 @@
 package io.mqcontroller.controller.state;
 
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 
-/**
- * What is wrong with a group, by the worst of its reasons.
- *
- * @param live liveness of its replicas when that was found; empty if that is not known
- * @param replicas that are at fault, if single ones are
- * @param sinceMs since when the group has had this effect, by the loop's clock
- * @param pause of this group or of all groups
- * @param hidden the worst problem of the replicas, if a loss or a pause takes precedence over it
- * @param detail what the agents have measured, or ""
- */
-public record GroupProblem(
-        BrokerGroup group,
-        LivenessView live,
-        Reason reason,
-        List<BrokerId> replicas,
-        long sinceMs,
-        Optional<ElectionPause> pause,
-        Optional<GroupProblem> hidden,
-        Copies copies,
-        String detail) {
+/** Holds the table of a group's problems, {@link Reason}, and the types of its columns. */
+public final class GroupProblem {
+
+    private GroupProblem() {}
 
     /** Counts the replicas that store a write, and those that the master's {@code minInSyncReplicas} requires. */
     public record Copies(int inSync, int required) {
-        public static final Copies ONE = new Copies(1, 1);
-
         public String text() {
             return inSync + " of " + required + " required replicas in sync";
         }
-    }
-
-    public GroupProblem {
-        Objects.requireNonNull(group, "group");
-        Objects.requireNonNull(live, "live");
-        Objects.requireNonNull(reason, "reason");
-        replicas = List.copyOf(replicas);
-    }
-
-    /** The same problem, with the liveness of the group's replicas. */
-    public GroupProblem with(LivenessView known) {
-        return new GroupProblem(group, known, reason, replicas, sinceMs, pause, hidden, copies, detail);
-    }
-
-    /** The worst problem apart from losses and pauses. */
-    public Optional<GroupProblem> ofReplicas() {
-        return reason.isOfReplicas() ? Optional.of(this) : hidden;
     }
 
     /** How soon an operator must look at a problem. */

@@ -11,7 +11,6 @@ import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.controller.history.OperatorActions;
 import io.mqcontroller.controller.loop.ControllerLoop;
 import io.mqcontroller.controller.mastership.ControllerSettings;
-import io.mqcontroller.controller.reports.ProblemReporter;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.core.RaftStatus;
 import io.mqcontroller.raft.core.RoleName;
@@ -209,7 +208,6 @@ final class ControllerDaemon implements AutoCloseable {
                 Health.ready(alive, status, membership::state, () -> stopping, drained::get, config.store()));
         ready.addAll(security.checks());
         routed.ifPresent(names -> ready.add(RoutesCheck.of(loop, status, names)));
-        ProblemReporter problems = new ProblemReporter(loop::view, live::expectsOneReplica, System::currentTimeMillis);
         GroupMetrics.register(
                 metrics,
                 loop::view,
@@ -222,7 +220,7 @@ final class ControllerDaemon implements AutoCloseable {
         LeaderCalls calls = new LeaderCalls(transport, () -> members.leader().filter(id -> !id.equals(config.self())));
         LeaderClient leader = new LeaderClient(calls, members, version, security.login());
         NodeInspector inspector = new DaemonInspector(
-                ready, drained, config.store(), loop, live, diagnostics(), problems, leader, agents, blockingCalls);
+                ready, drained, config.store(), loop, live, diagnostics(), leader, agents, blockingCalls);
         rpc = Optional.of(openRpcPort(loop, membership, transport, members, inspector, actions, security));
         security.access().watch(() -> loop.view().metadata());
         RecordedNames recordedNames =

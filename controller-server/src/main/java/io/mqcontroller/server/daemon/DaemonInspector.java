@@ -6,13 +6,11 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.mqcontroller.controller.api.ControllerView;
-import io.mqcontroller.controller.api.GroupsOverview;
 import io.mqcontroller.controller.config.LiveConfig;
 import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.controller.loop.ControllerLoop;
 import io.mqcontroller.controller.replication.ReplicatedState;
 import io.mqcontroller.controller.replication.StateDigest;
-import io.mqcontroller.controller.reports.ProblemReporter;
 import io.mqcontroller.mqctl.config.ConfigChange;
 import io.mqcontroller.proto.controller.OperatorReply;
 import io.mqcontroller.proto.controller.OperatorRequest;
@@ -68,7 +66,6 @@ final class DaemonInspector implements NodeInspector {
     private final Executor mayWait;
     private final SnapshotDownloads captures;
     private final Diagnostics diagnostics;
-    private final ProblemReporter problems;
     private final LeaderClient leader;
     private final AgentConnections agents;
     private final long startedNanos = System.nanoTime();
@@ -81,13 +78,11 @@ final class DaemonInspector implements NodeInspector {
             ControllerLoop loop,
             LiveConfig live,
             Diagnostics diagnostics,
-            ProblemReporter problems,
             LeaderClient leader,
             AgentConnections agents,
             Executor mayWait) {
         this.agents = agents;
         this.leader = leader;
-        this.problems = problems;
         this.diagnostics = diagnostics;
         this.checks = List.copyOf(checks);
         this.drained = drained;
@@ -131,16 +126,6 @@ final class DaemonInspector implements NodeInspector {
     @Override
     public EventHistory history() {
         return loop.history();
-    }
-
-    @Override
-    public ProblemReporter problems() {
-        return problems;
-    }
-
-    @Override
-    public CompletionStage<GroupsOverview> overview() {
-        return loop.overview();
     }
 
     @Override

@@ -2,9 +2,7 @@ package io.mqcontroller.server.members;
 
 import com.google.protobuf.ByteString;
 import io.mqcontroller.controller.api.ControllerView;
-import io.mqcontroller.controller.api.GroupsOverview;
 import io.mqcontroller.controller.history.EventHistory;
-import io.mqcontroller.controller.reports.ProblemReporter;
 import io.mqcontroller.proto.controller.OperatorReply;
 import io.mqcontroller.proto.controller.OperatorRequest;
 import io.mqcontroller.proto.controller.QuorumSurvival;
@@ -26,13 +24,7 @@ public interface NodeInspector {
     /** The events that this controller has seen since its start, the oldest first. */
     EventHistory history();
 
-    /** What is wrong with groups, as far as this controller knows. */
-    ProblemReporter problems();
-
-    /** All groups, with the liveness of their replicas if this controller leads. */
-    CompletionStage<GroupsOverview> overview();
-
-    /** The counts of all groups, about a second old. */
+    /** The status of all groups, about a second old. */
     ControllerView view();
 
     /** Which losses the controllers' majority would survive; empty unless this controller leads. */

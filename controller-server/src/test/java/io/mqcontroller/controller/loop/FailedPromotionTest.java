@@ -13,7 +13,6 @@ import io.mqcontroller.controller.api.KnownState;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.loop.CoreHarness.Answer;
 import io.mqcontroller.controller.replication.SnapshotCodec;
-import io.mqcontroller.controller.reports.ProblemReporter;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
@@ -299,7 +298,6 @@ class FailedPromotionTest {
     @Test
     void anUnfitSlaveIsNotElectableAndAGroupWithoutAFitSlaveIsNotOk() {
         group(AckRule.WEAKER);
-        ProblemReporter reporter = new ProblemReporter(h.core::view, group -> false, () -> h.nowMs);
         two.unfit = CAUSE;
         agents.pass(2_000);
         assertTrue(h.details("g").getReplicas(1).getNotElectable().endsWith(CAUSE));
@@ -312,10 +310,10 @@ class FailedPromotionTest {
         assertEquals(
                 GroupProblem.Reason.NO_OTHER_IN_SYNC.name(),
                 h.details("g").getProblem().getCode());
-        assertEquals("NO_SUCCESSOR", reporter.get().summary().getCode());
+        assertEquals("NO_SUCCESSOR", h.problems().getCode());
         two.unfit = "";
         three.unfit = "";
         agents.pass(2_000);
-        assertEquals("ALL_WELL", reporter.get().summary().getCode());
+        assertEquals("ALL_WELL", h.problems().getCode());
     }
 }

@@ -1,13 +1,18 @@
 package io.mqcontroller.controller.loop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.controller.api.ControllerService.BrokerStarting;
+import io.mqcontroller.controller.state.Origin;
 import io.mqcontroller.proto.controller.GroupProblem;
 import io.mqcontroller.proto.controller.GroupProblems;
 import io.mqcontroller.proto.controller.ProblemStep;
+import io.mqcontroller.proto.controller.StartingBroker;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests what operators are told of groups that are not well. */
@@ -127,6 +132,47 @@ class GroupProblemsTest {
         h.group("a", 1);
         GroupProblems report = report();
         assertSame(report, report());
+    }
+
+    @Test
+    void aBrokerThatIsStartingIsWaitedForAndNeitherRestartedNorRemoved() {
+        h.group("a", 2);
+        CoreHarness.Broker slave = h.broker("a", 2);
+        h.kill(slave);
+        h.pass(2_000);
+        assertEquals(List.of("LOOK", "START_REPLICAS", "REMOVE_REPLICA"), steps(report().getWorst(0)));
+        assertEquals(Map.of("id", "2"), report().getWorst(0).getSteps(2).getValuesMap());
+
+        reportStart("a", slave.address);
+
+        GroupProblem problem = report().getWorst(0);
+        assertEquals(List.of("LOOK", "AWAIT_START"), steps(problem));
+        assertEquals(
+                Map.of("where", "2 at " + slave.address), problem.getSteps(1).getValuesMap());
+        assertEquals(Map.of("ids", "2", "master", "1", "masterEpoch", "1"), problem.getValuesMap());
+        assertEquals("STARTING", problem.getReplicas(0).getState());
+        assertTrue(problem.getText().endsWith("(replica 2 is starting)"), problem.getText());
+        assertEquals(1, report().getStarting());
+    }
+
+    @Test
+    void aClusterWithoutGroupsIsNotHealthyAndShowsItsStartingBrokers() {
+        assertTrue(report().getFailsHealth());
+
+        reportStart("a", "127.0.0.1:10911");
+
+        assertEquals("No group has registered yet; 1 broker is starting", report().getText());
+        h.group("a", 2);
+        assertFalse(report().getFailsHealth());
+    }
+
+    private void reportStart(String name, String address) {
+        StartingBroker broker = StartingBroker.newBuilder().setAddress(address).build();
+        h.ask(RequestHandler::brokerStarting, new BrokerStarting(CoreHarness.key(name), broker, Origin.INTERNAL));
+    }
+
+    private static List<String> steps(GroupProblem problem) {
+        return problem.getStepsList().stream().map(ProblemStep::getCode).toList();
     }
 
     @Test

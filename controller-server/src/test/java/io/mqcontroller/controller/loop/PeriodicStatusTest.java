@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -97,6 +98,14 @@ class PeriodicStatusTest {
                 .clearMaster()
                 .clearSyncStateSet()
                 .clearReplicas();
+    }
+
+    /** A message that is not set has the same values as one in which nothing is known. */
+    private static List<List<Object>> lagsOf(Stream<GroupStatus> groups) {
+        return groups.flatMap(group -> group.getReplicasList().stream())
+                .map(ReplicaStatus::getLag)
+                .map(lag -> List.<Object>of(lag.hasBytes(), lag.getBytes(), lag.hasMs(), lag.getMs()))
+                .toList();
     }
 
     private static void clearDetails(ReplicaStatus.Builder replica) {
@@ -194,6 +203,7 @@ class PeriodicStatusTest {
                             .map(GroupStatus::getProblem)
                             .toList()),
                     Set.copyOf(view.summary().getWorstList()));
+            assertEquals(lagsOf(fresh.stream()), lagsOf(view.withCounters()));
             assertEquals(fresh, h.groups("", GroupAssessment.Options.DEFAULT).getGroupsList());
             fresh.forEach(group -> problemsSeen.addAll(group.getAssessment().getProblemsList()));
             reused += view.groups() == before.groups() ? 1 : 0;

@@ -1,10 +1,7 @@
 package io.mqcontroller.server.agents;
 
 import io.mqcontroller.controller.api.ControllerView;
-import io.mqcontroller.controller.api.GroupsOverview;
 import io.mqcontroller.controller.history.EventHistory;
-import io.mqcontroller.controller.reports.ProblemReporter;
-import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.mqctl.config.ConfigChange;
 import io.mqcontroller.proto.controller.OperatorReply;
 import io.mqcontroller.proto.controller.OperatorRequest;
@@ -42,17 +39,6 @@ final class FakeInspector implements NodeInspector {
     @Override
     public EventHistory history() {
         return history;
-    }
-
-    @Override
-    public ProblemReporter problems() {
-        return new ProblemReporter(() -> ControllerView.EMPTY, group -> false, () -> 0);
-    }
-
-    @Override
-    public CompletionStage<GroupsOverview> overview() {
-        return CompletableFuture.completedFuture(
-                new GroupsOverview(ClusterMetadata.EMPTY, true, 1, Optional.empty(), Map.of()));
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.mqcontroller.server.console;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
-import io.mqcontroller.controller.api.AgentsView;
 import io.mqcontroller.controller.api.ClusterTotals;
 import io.mqcontroller.controller.api.ControllerView;
 import io.mqcontroller.controller.api.WaitingHost;
@@ -160,25 +159,18 @@ final class ShownCluster implements AutoCloseable {
 
     private ControllerView view() {
         return new ControllerView(
-                        ClusterMetadata.EMPTY,
-                        leads(),
-                        leads() ? term : 0,
-                        leader,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        AgentsView.NONE,
-                        io.mqcontroller.controller.api.GroupProblems.NONE,
-                        waiting)
-                .with(groups, Stream::empty, GroupProblems.getDefaultInstance(), ClusterTotals.NONE, Map.of());
+                ClusterMetadata.EMPTY,
+                leads(),
+                leads() ? term : 0,
+                leader,
+                groups,
+                Stream::empty,
+                GroupProblems.getDefaultInstance(),
+                ClusterTotals.NONE,
+                Map.of(),
+                waiting,
+                0,
+                0);
     }
 
     private RaftStatus status() {

@@ -36,7 +36,7 @@ class GroupMetricsTest {
             lost { counted_messages: 300 bytes: 6500 } losses { state: 'HARMLESS' } losses { state: 'OPEN' } losses { state: 'OPEN' }
             """;
     private static final ClusterTotals TOTALS =
-            new ClusterTotals(9, 7, 5, 1, 0, 6, 2, 4, 1, 2, 3, 1, 3, 1, 8, 4_500, 3_200, 4_096, 1_500);
+            new ClusterTotals(9, 7, 5, 1, 6, 2, 4, 1, 2, 3, 1, 3, 1, 8, 4_500, 3_200, 4_096, 1_500);
 
     private Metrics metrics;
     private ControllerView view = ControllerView.EMPTY;

@@ -1,9 +1,7 @@
 package io.mqcontroller.server.metrics;
 
-import io.mqcontroller.controller.api.AgentsView;
 import io.mqcontroller.controller.api.ClusterTotals;
 import io.mqcontroller.controller.api.ControllerView;
-import io.mqcontroller.controller.api.GroupProblems;
 import io.mqcontroller.controller.reports.StateMessages;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.GroupKey;
@@ -34,24 +32,17 @@ final class Views {
         SortedMap<GroupKey, GroupStatus> groups = new TreeMap<>();
         statuses.forEach(status -> groups.put(StateMessages.keyOf(status.getGroup()), status));
         return new ControllerView(
-                        ClusterMetadata.EMPTY,
-                        leading,
-                        1,
-                        Optional.empty(),
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        AgentsView.NONE,
-                        GroupProblems.NONE,
-                        List.of())
-                .with(groups, groups.values()::stream, ControllerView.EMPTY.summary(), totals, Map.of());
+                ClusterMetadata.EMPTY,
+                leading,
+                1,
+                Optional.empty(),
+                groups,
+                groups.values()::stream,
+                ControllerView.EMPTY.summary(),
+                totals,
+                Map.of(),
+                List.of(),
+                0,
+                0);
     }
 }

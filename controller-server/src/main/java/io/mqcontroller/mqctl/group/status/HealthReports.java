@@ -1,6 +1,5 @@
 package io.mqcontroller.mqctl.group.status;
 
-import io.mqcontroller.controller.api.GroupDeliveries;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Problems;
 import io.mqcontroller.mqctl.report.Report;
@@ -12,6 +11,7 @@ import io.mqcontroller.proto.controller.PullCounts;
 import io.mqcontroller.proto.controller.ReplicaHealth;
 import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.SendCounts;
+import io.mqcontroller.shared.broker.Measurements;
 import io.mqcontroller.shared.text.Plural;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -77,7 +77,7 @@ final class HealthReports {
     }
 
     private static void addDeliveries(Report report, String name, ReplicaHealth health) {
-        String ages = GroupDeliveries.byKind(health.getOverdue()).entrySet().stream()
+        String ages = Measurements.byKind(health.getOverdue()).entrySet().stream()
                 .filter(age -> age.getValue() > 0)
                 .map(age -> age.getKey() + " " + Units.duration(age.getValue()))
                 .collect(Collectors.joining(", "));

@@ -7,6 +7,7 @@ import io.mqcontroller.proto.controller.PlaceSurvival;
 import io.mqcontroller.proto.controller.Survival;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -97,7 +98,7 @@ record Claim(String kind, Outlook outlook, boolean held, boolean settled, String
             boolean isZone = place.getMachine().isEmpty();
             String kind = isZone ? "zone" : "machine";
             String name = isZone ? place.getZone() : place.getMachine();
-            List<Outcome> outcome = List.of((isZone ? byZone : byMachine).get(name));
+            List<Outcome> outcome = List.of(Objects.requireNonNull((isZone ? byZone : byMachine).get(name)));
             add(kind + " messages", name, place.getMessages(), outcome, Outcome::messages);
             add(kind + " writes", name, place.getWrites(), outcome, Outcome::writes);
             add(kind + " quorum", name, place.getQuorum(), outcome, Outcome::quorum);

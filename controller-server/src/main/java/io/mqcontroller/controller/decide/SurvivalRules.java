@@ -9,6 +9,7 @@ import io.mqcontroller.controller.state.Outlook;
 import io.mqcontroller.controller.state.Survival.Obstacle;
 import io.mqcontroller.controller.state.Survival.Verdict;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -253,7 +254,7 @@ public final class SurvivalRules {
     }
 
     private boolean hasAgent(BrokerId id) {
-        return Optional.ofNullable(group.replicas().get(id)).orElseThrow().agent();
+        return Objects.requireNonNull(group.replicas().get(id)).agent();
     }
 
     private BrokerId master() {

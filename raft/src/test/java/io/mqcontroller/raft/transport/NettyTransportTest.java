@@ -167,6 +167,18 @@ class NettyTransportTest {
     }
 
     @Test
+    void aConnectionShowsTheAddressesBehindTheNamesOfBothEnds() throws Exception {
+        End n1 = new End("c", N1, N0, freePort());
+        End n0 = new End("c", N0, "controller-0:9877", N1, freePort(), PeerStores.FORGETFUL);
+        n0.transport.reach(new TreeMap<>(Map.of(N1, "localhost:" + n1.listen(0).port())));
+        assertEquals(List.of("localhost"), n0.transport.hostsOf(N1));
+
+        sendUntilReceived(n0, n1);
+        await().atMost(PATIENCE).until(() -> n0.transport.hostsOf(N1), List.of("localhost", "127.0.0.1")::equals);
+        assertEquals(List.of("controller-0", "127.0.0.1"), n0.transport.hostsOf(N0));
+    }
+
+    @Test
     void aProbeFindsThatAConnectedPeerAcceptsNoConnections() throws Exception {
         End n1 = new End("c", N1, N0, freePort());
         PeerListener listener = n1.listen(0);

@@ -64,7 +64,19 @@ class RoleChangeLogsIT {
                             .matches(
                                     ".*event=master_changed .* reason=MASTER_DEAD observed=EXITED .* masterAddress=\\S+:\\d+ previousAddress=\\S+:\\d+"),
                     warnings::toString);
+        }
+    }
 
+    @Test
+    void theEventsTellASwitchoverAKillAFreezeAndAStopApart() {
+        try (ReferenceCluster cluster = ReferenceCluster.startUnsecured(
+                ReferenceCluster.recommended().longTimeouts().controllers(1))) {
+            TestCluster servers = cluster.servers();
+            cluster.mqctl("group", "switchover", servers.groupName());
+            servers.awaitAllInSync();
+            Broker killed = servers.master();
+            Fault.KILLED.strike(killed);
+            cluster.awaitContinuesWithout(killed);
             Fault.KILLED.heal(killed);
             servers.awaitAllInSync();
             Broker frozen = servers.master();
@@ -78,9 +90,8 @@ class RoleChangeLogsIT {
             expectEvents(
                     cluster,
                     "was replaced; \\S+ is master \\(operator from [\\d.]+\\); no acknowledged message was lost",
-                    "stopped gracefully" + nothingLost,
-                    " returned",
                     "failed \\(its process exited\\)" + nothingLost,
+                    " returned",
                     "failed \\(its process hung\\)" + nothingLost,
                     "went down \\(it stopped gracefully\\)");
             frozen.process().kill();

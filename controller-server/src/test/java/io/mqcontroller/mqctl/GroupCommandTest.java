@@ -98,8 +98,8 @@ class GroupCommandTest {
         assertEquals(0, ctl.run("group", "list"));
         assertEquals("""
                 CLUSTER  GROUP     MASTER  MASTER ADDRESS  EPOCH  SYNC STATE SET  SET EPOCH  ALIVE  STATE
-                C        broker-a  1       10.0.0.1:10911  4      [1]             9          1/2    degraded
                 D        broker-b  -       -               4      [1]             9          1/2    no master
+                C        broker-a  1       10.0.0.1:10911  4      [1]             9          1/2    degraded
                 """, ctl.output());
     }
 

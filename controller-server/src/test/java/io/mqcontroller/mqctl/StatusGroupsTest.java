@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 class StatusGroupsTest {
     private final CtlHarness ctl = new CtlHarness(this::answer);
     private volatile int groups = 1;
+    private volatile int troubled = 1;
 
     @AfterEach
     void stop() {
@@ -48,12 +49,30 @@ class StatusGroupsTest {
         assertTrue(rows.get(0).startsWith("C/g3000 "), ctl::output);
     }
 
+    @Test
+    void theTableHasAllOfTheWorstInTheOrderOfTheProblems() {
+        groups = 100;
+        troubled = 8;
+        ctl.expect(0, "status");
+        List<String> rows = ctl.output()
+                .lines()
+                .filter(line -> line.startsWith("C/"))
+                .limit(troubled)
+                .toList();
+        assertTrue(rows.getFirst().matches("C/g93 +no writes .*"), ctl::output);
+        assertTrue(rows.stream().skip(1).allMatch(row -> row.contains("messages lost")), ctl::output);
+    }
+
     private ServerFrame.Builder answer(ClientFrame request) {
         ServerFrame.Builder reply = GroupFixtures.ok();
         if (request.getOperator().hasNodeStatus()) {
             NodeStatusReply.Builder leader = reply.getOperatorBuilder().getNodeStatusBuilder();
             leader.setNodeId("n0").setLeader("n0").setRole(NodeRole.LEADER).setReady(true);
-            leader.getProblemsBuilder().addWorstBuilder().setGroup(group(groups).getGroup());
+            for (int number = groups; number > groups - troubled; number--) {
+                leader.getProblemsBuilder()
+                        .addWorstBuilder()
+                        .setGroup(group(number).getGroup());
+            }
         } else if (request.getOperator().hasGroups()) {
             reply.getOperatorBuilder().setGroups(page(request.getOperator().getGroups()));
         }
@@ -62,7 +81,8 @@ class StatusGroupsTest {
 
     private GroupsReply.Builder page(GroupsRequest request) {
         if (!request.getBrokerName().isEmpty()) {
-            return GroupsReply.newBuilder().addGroups(group(groups));
+            return GroupsReply.newBuilder()
+                    .addGroups(group(Integer.parseInt(request.getBrokerName().substring(1))));
         }
         int count = request.getLimit() == 0 ? groups : Math.min(groups, request.getLimit());
         return GroupsReply.newBuilder()
@@ -71,7 +91,7 @@ class StatusGroupsTest {
                 .setMore(count < groups);
     }
 
-    /** The last group has a problem. */
+    /** The last groups have a problem, and the first of them has the worst. */
     private GroupStatus group(int number) {
         GroupStatus.Builder group = GroupStatus.newBuilder()
                 .setGroup(GroupName.newBuilder().setCluster("C").setBrokerName("g" + number))
@@ -84,8 +104,10 @@ class StatusGroupsTest {
                     .setAddress("10.0.0." + (3 + id) + ":10911")
                     .setAlive(id < 3));
         }
-        if (number == groups) {
-            group.getProblemBuilder().setSeverity("warning");
+        if (number > groups - troubled) {
+            group.getProblemBuilder()
+                    .setSeverity("critical")
+                    .setCode(number == groups - troubled + 1 ? "TOO_FEW_IN_SYNC" : "MESSAGES_LOST");
         }
         return group.build();
     }

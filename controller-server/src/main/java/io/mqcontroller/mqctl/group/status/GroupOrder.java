@@ -1,5 +1,6 @@
 package io.mqcontroller.mqctl.group.status;
 
+import io.mqcontroller.controller.state.GroupCondition;
 import io.mqcontroller.proto.controller.GroupStatus;
 import java.util.Comparator;
 import java.util.List;
@@ -17,7 +18,10 @@ enum GroupOrder {
 
     Comparator<GroupStatus> comparator() {
         return switch (this) {
-            case severity -> Comparator.comparingInt(GroupOrder::rank).thenComparingLong(GroupOrder::sinceMs);
+            case severity ->
+                Comparator.comparingInt(GroupOrder::rank)
+                        .thenComparing(group -> GroupCondition.of(group.getCondition()))
+                        .thenComparingLong(GroupOrder::sinceMs);
             case since -> Comparator.comparingLong(GroupOrder::sinceMs);
             case name ->
                 Comparator.comparing((GroupStatus group) -> group.getGroup().getBrokerName())

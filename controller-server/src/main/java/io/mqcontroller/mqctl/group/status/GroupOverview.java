@@ -36,9 +36,7 @@ public record GroupOverview(List<GroupStatus> groups, Optional<Cell> remark) {
     public static final GroupOverview NONE = new GroupOverview(List.of(), Optional.empty());
 
     private static final int MAX_GROUPS = 20;
-
-    /** Each costs a request. */
-    private static final int MAX_WORST = 5;
+    private static final int MAX_INCIDENTS = 5;
 
     private static final Set<String> INCIDENTS = Set.of("MESSAGES_LOST", "ELECTIONS_PAUSED", "FAILOVER_PAUSED");
 
@@ -49,7 +47,7 @@ public record GroupOverview(List<GroupStatus> groups, Optional<Cell> remark) {
             Map<GroupName, GroupStatus> groups = new LinkedHashMap<>();
             first.getGroupsList().forEach(group -> groups.put(group.getGroup(), group));
             Stream<GroupProblem> incidents = worst.stream().filter(problem -> INCIDENTS.contains(problem.getCode()));
-            for (GroupProblem problem : Stream.concat(worst.stream().limit(MAX_WORST), incidents.limit(MAX_WORST))
+            for (GroupProblem problem : Stream.concat(worst.stream().limit(MAX_GROUPS), incidents.limit(MAX_INCIDENTS))
                     .toList()) {
                 if (first.getMore() && !groups.containsKey(problem.getGroup())) {
                     Groups.matching(controllers, Groups.name(problem.getGroup()))
@@ -76,7 +74,7 @@ public record GroupOverview(List<GroupStatus> groups, Optional<Cell> remark) {
         List<Cell> lines = new ArrayList<>();
         groups.stream()
                 .filter(GroupStatus::hasLost)
-                .limit(MAX_WORST)
+                .limit(MAX_INCIDENTS)
                 .forEach(group -> lines.add(
                         Cell.of(Groups.name(group.getGroup()) + ": " + GroupReports.total(group.getLost()), Tone.BAD)));
         if (groups.stream().flatMap(group -> Loss.recordedIn(group).stream()).anyMatch(Loss::isOpen)) {
@@ -84,7 +82,7 @@ public record GroupOverview(List<GroupStatus> groups, Optional<Cell> remark) {
         }
         groups.stream()
                 .filter(group -> group.hasPause() && !group.getPause().getAllGroups())
-                .limit(MAX_WORST)
+                .limit(MAX_INCIDENTS)
                 .forEach(group -> lines.add(Cell.of(
                         Groups.name(group.getGroup()) + ": "
                                 + Pauses.line(group.getPause()).shown(),

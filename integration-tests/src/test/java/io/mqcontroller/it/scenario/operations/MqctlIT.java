@@ -165,9 +165,12 @@ class MqctlIT {
     @Order(5)
     void aKeyIsChangedOnAllControllersAndTheirLogsSayIt() throws IOException {
         assertSucceeds(mqctl.run("config", "set", "notifyBrokerRoleChanged", "false"), "true    false");
-        Result events = mqctl.run("events", "-o", "plain");
+
         for (ControllerNode node : controllers.nodes().subList(0, 3)) {
-            assertSucceeds(events, node.id() + ": notifyBrokerRoleChanged true -> false\toperator at 127.0.0.1:");
+            String event = node.id() + ": notifyBrokerRoleChanged true -> false\toperator at 127.0.0.1:";
+            Awaitility.await()
+                    .atMost(Patience.of(60))
+                    .untilAsserted(() -> assertSucceeds(mqctl.run("events", "-o", "plain"), event));
         }
         assertEquals(4, mqctl.run("config", "set", "bindAddress", "127.0.0.9").exitCode(), "not at run time");
         assertSucceeds(mqctl.run("debug", "bundle", "--to", "bundle.zip"), "written");

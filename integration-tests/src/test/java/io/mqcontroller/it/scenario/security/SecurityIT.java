@@ -143,8 +143,11 @@ class SecurityIT {
         assertTrue(admin.run("updateControllerConfig", change).contains("CODE: " + Stranger.NO_PERMISSION));
         String done = admin.withTls().run("updateControllerConfig", change);
         assertFalse(done.contains("CODE: "), done);
-        OperatorCommand.Result events = events(cluster);
-        assertTrue(events.output().contains("alice (signature)"), events.toString());
+        cluster.await(
+                "the change is an event",
+                60,
+                () -> events(cluster).output(),
+                text -> text.contains("alice (signature)"));
     }
 
     private OperatorCommand.Result events(TestCluster cluster) {

@@ -14,6 +14,7 @@ import io.mqcontroller.proto.controller.SlaveLag;
 import io.mqcontroller.proto.controller.Survival;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Lists where the JSON of a group differs from its message. */
@@ -36,11 +37,10 @@ public final class GroupJson {
             .set("quorum", place -> OUTLOOK.fields(place.getQuorum()))
             .nullIfEmpty("machine", "zone");
 
-    private static final JsonView<Survival> SURVIVAL = JsonView.of(Survival.getDefaultInstance())
-            .set("messages", survival -> OUTLOOK.fields(survival.getMessages()))
-            .set("writes", survival -> OUTLOOK.fields(survival.getWrites()))
-            .set("failure", survival -> survival.getFailure().toLowerCase(Locale.ROOT))
-            .set("verdict", survival -> survival.getVerdict().toLowerCase(Locale.ROOT));
+    private static final JsonView<Survival> SURVIVAL = survivalWith(OUTLOOK::fields);
+
+    private static final JsonView<Survival> LISTED_SURVIVAL =
+            survivalWith(outlook -> Map.of("verdict", verdictOf(outlook)));
 
     private static final JsonView<SlaveLag> LAG = JsonView.of(SlaveLag.getDefaultInstance())
             .rename("bytes", "lagBytes")
@@ -101,7 +101,7 @@ public final class GroupJson {
                             .map(loss -> LossJson.fields(group.getGroup(), loss))
                             .toList())
             .set("pause", group -> ProblemJson.PAUSE.fields(group.getPause()))
-            .set("survives", group -> SURVIVAL.fields(group.getSurvivesList()))
+            .set("survives", group -> LISTED_SURVIVAL.fields(group.getSurvivesList()))
             .set("lost", group -> LOST.fields(group.getLost()))
             .nullIfEmpty("master", "trouble", "problem", "pause", "lost")
             .set(
@@ -113,6 +113,14 @@ public final class GroupJson {
             .omit("troubleReason", "replicaProblem", "assessment", "lifecycle", "places", "withoutQuorum");
 
     private GroupJson() {}
+
+    private static JsonView<Survival> survivalWith(Function<Outlook, Object> answer) {
+        return JsonView.of(Survival.getDefaultInstance())
+                .set("messages", survival -> answer.apply(survival.getMessages()))
+                .set("writes", survival -> answer.apply(survival.getWrites()))
+                .set("failure", survival -> survival.getFailure().toLowerCase(Locale.ROOT))
+                .set("verdict", survival -> survival.getVerdict().toLowerCase(Locale.ROOT));
+    }
 
     /** A group among many. */
     public static Map<String, @Nullable Object> listed(GroupStatus group) {
@@ -134,6 +142,7 @@ public final class GroupJson {
                         ? ProblemJson.withReplicas(group.getReplicaProblem())
                         : null);
         fields.put("troubleReason", fields(group.getTroubleReason()));
+        fields.put("survives", SURVIVAL.fields(group.getSurvivesList()));
         fields.put("places", PLACE.fields(group.getPlacesList()));
         fields.put("withoutQuorum", OUTLOOK.fields(group.getWithoutQuorum()));
         return fields;

@@ -233,7 +233,10 @@ class GroupRisksTest {
             ctl.expect(0, "group describe g", "replica 3 is down: " + why);
             ctl.expect(
                     0, "group describe g -o json", "\"places\"", "\"companion\" : \"ready\"", "\"companion\" : null");
-            assertFalse(ctl.run("group list -o json").text().contains("\"places\""));
+            ctl.expect(0, "group describe g -o json", "BELOW_MINIMUM");
+            String list = ctl.run("group list -o json").text();
+            assertTrue(list.contains("\"verdict\" : \"no\""), list);
+            assertFalse(list.contains("\"places\"") || list.contains("BELOW_MINIMUM"), list);
             ctl.expect(1, "group check g", "ago (" + why + ")");
         }
     }

@@ -57,13 +57,6 @@ public record MessageLoss(
                 .orElseGet(() -> estimate.orElseThrow().bytes());
     }
 
-    /** The counted messages that have not been resent; 0 for an estimate. */
-    public long lostMessages() {
-        return truncation
-                .map(tail -> Math.max(0, tail.messages() - tail.resentMessages()))
-                .orElse(0L);
-    }
-
     public MessageLoss with(State next) {
         return new MessageLoss(replica, next, atWallMs, estimate, truncation);
     }

@@ -168,7 +168,7 @@ class MessageLossTest {
                 h.problems().getText());
 
         report(Tails.of("t", Acknowledged.POSSIBLE, Truncation.State.OPEN, 300));
-        assertEquals(64, onlyLoss().lostMessages());
+        assertEquals(64, h.details("g").getLost().getMessages());
         assertEquals(2, h.events(EventKind.MESSAGES_LOST).size(), "progress is no event");
 
         report(Tails.of("t", Acknowledged.POSSIBLE, Truncation.State.RESENT, 364));

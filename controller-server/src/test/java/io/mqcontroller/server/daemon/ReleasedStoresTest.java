@@ -267,7 +267,7 @@ class ReleasedStoresTest {
                 loss.id(),
                 loss.state().name().toLowerCase(Locale.ROOT),
                 loss.bytes(),
-                loss.lostMessages(),
+                saved.messages() - saved.resentMessages(),
                 Instant.ofEpochMilli(saved.firstStoredWallMs()),
                 Instant.ofEpochMilli(saved.lastStoredWallMs()),
                 saved.directory());

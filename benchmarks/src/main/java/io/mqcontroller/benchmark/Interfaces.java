@@ -45,8 +45,11 @@ final class Interfaces {
             "group check",
             "doctor",
             "events");
-    private static final List<String> PAGES =
-            List.of("/metrics", "/api/v1/state", "/api/v1/group?cluster=" + BrokerCalls.CLUSTER + "&group=g-1");
+    private static final List<String> PAGES = List.of(
+            "/metrics",
+            "/api/v1/state",
+            "/api/v1/places",
+            "/api/v1/group?cluster=" + BrokerCalls.CLUSTER + "&group=g-1");
     private static final List<String> MQADMIN = List.of(
             "brokerStatus -b BROKER",
             "getBrokerConfig -b BROKER",

@@ -24,11 +24,14 @@ import io.mqcontroller.wire.json.ProblemJson;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
 
 /** Selects and counts the fields of the console's overview. A row names its fields as {@link GroupJson} does, and omits the empty ones. */
 final class OverviewJson {
@@ -41,20 +44,49 @@ final class OverviewJson {
         return Fields.object("cluster", group.cluster(), "group", group.brokerName());
     }
 
-    static Map<String, @Nullable Object> row(GroupStatus group) {
-        boolean known = GroupJson.isLivenessKnown(group);
-        Map<String, @Nullable Object> row = name(StateMessages.keyOf(group.getGroup()));
-        row.put("state", group.getState());
-        row.put("condition", group.getCondition());
-        row.put("acceptsWrites", known ? group.getAssessment().getAcceptsWrites() : null);
-        row.put("master", group.getMaster() == 0 ? null : group.getMaster());
-        row.put("masterEpoch", group.getMasterEpoch());
-        row.put("syncStateSet", group.getSyncStateSetList());
-        row.put("syncStateSetEpoch", group.getSyncStateSetEpoch());
-        row.put("replicas", Fields.lazily(group.getReplicasList(), replica -> replica(group, replica, known)));
+    static Fields.Streamed row(GroupStatus group) {
+        return json -> {
+            boolean known = GroupJson.isLivenessKnown(group);
+            json.writeStartObject();
+            json.writeStringProperty("cluster", group.getGroup().getCluster());
+            json.writeStringProperty("group", group.getGroup().getBrokerName());
+            json.writeStringProperty("state", group.getState());
+            json.writeStringProperty("condition", group.getCondition());
+            write(json, "acceptsWrites", known ? group.getAssessment().getAcceptsWrites() : null);
+            write(json, "master", group.getMaster() == 0 ? null : group.getMaster());
+            json.writeNumberProperty("masterEpoch", group.getMasterEpoch());
+            write(json, "syncStateSet", group.getSyncStateSetList());
+            json.writeNumberProperty("syncStateSetEpoch", group.getSyncStateSetEpoch());
+            json.writeArrayPropertyStart("replicas");
+            for (ReplicaStatus replica : group.getReplicasList()) {
+                writeReplica(json, replica, known, LagHistory.Lag.of(group, replica));
+            }
+            json.writeEndArray();
+            writeFindings(json, group);
+            json.writeEndObject();
+        };
+    }
+
+    private static void writeReplica(JsonGenerator json, ReplicaStatus replica, boolean known, LagHistory.Lag lag) {
+        json.writeStartObject();
+        json.writeNumberProperty("id", replica.getBrokerId());
+        json.writeStringProperty("address", replica.getAddress());
+        write(json, "alive", known ? replica.getAlive() : null);
+        writeIf(replica.getAgent(), json, "agent", true);
+        writeIf(replica.getDrained(), json, "drained", true);
+        writeIf(replica.getStarting(), json, "starting", true);
+        writeIf(!replica.getZone().isEmpty(), json, "zone", replica.getZone());
+        writeIf(lag.ms() > 0, json, "lagMs", lag.ms());
+        writeIf(lag.bytes() > 0, json, "lagBytes", lag.bytes());
+        writeIf(lag.bytes() < 0, json, "lagUnknown", true);
+        json.writeEndObject();
+    }
+
+    private static void writeFindings(JsonGenerator json, GroupStatus group) {
         if (group.hasProblem()) {
             GroupProblem problem = group.getProblem();
-            row.put(
+            write(
+                    json,
                     "problem",
                     Fields.object(
                             "code",
@@ -65,46 +97,32 @@ final class OverviewJson {
                             JsonView.time(problem.getSinceWallMs())));
         }
         if (group.hasLost()) {
-            row.put("lost", GroupJson.LOST.fields(group.getLost()));
+            write(json, "lost", GroupJson.LOST.fields(group.getLost()));
         }
         if (group.hasPause() && !group.getPause().getAllGroups()) {
-            row.put("pause", ProblemJson.PAUSE.fields(group.getPause()));
+            write(json, "pause", ProblemJson.PAUSE.fields(group.getPause()));
         }
-        if (group.hasLifecycle()) {
-            row.put("phase", GroupJson.phaseOf(group.getLifecycle()));
-        }
+        writeIf(group.hasLifecycle(), json, "phase", GroupJson.phaseOf(group.getLifecycle()));
         if (group.getRisksCount() > 0) {
-            row.put(
-                    "risks",
-                    Fields.lazily(
-                            group.getRisksList(),
-                            risk -> Fields.object("code", risk.getCode(), "severity", risk.getSeverity())));
+            json.writeArrayPropertyStart("risks");
+            for (Risk risk : group.getRisksList()) {
+                json.writeStartObject();
+                json.writeStringProperty("code", risk.getCode());
+                json.writeStringProperty("severity", risk.getSeverity());
+                json.writeEndObject();
+            }
+            json.writeEndArray();
         }
-        return row;
     }
 
-    private static Map<String, @Nullable Object> replica(GroupStatus group, ReplicaStatus replica, boolean known) {
-        Map<String, @Nullable Object> fields = Fields.object(
-                "id",
-                replica.getBrokerId(),
-                "address",
-                replica.getAddress(),
-                "alive",
-                known ? replica.getAlive() : null);
-        putIf(replica.getAgent(), fields, "agent", true);
-        putIf(replica.getDrained(), fields, "drained", true);
-        putIf(replica.getStarting(), fields, "starting", true);
-        putIf(!replica.getZone().isEmpty(), fields, "zone", replica.getZone());
-        LagHistory.Lag lag = LagHistory.Lag.of(group, replica);
-        putIf(lag.ms() > 0, fields, "lagMs", lag.ms());
-        putIf(lag.bytes() > 0, fields, "lagBytes", lag.bytes());
-        putIf(lag.bytes() < 0, fields, "lagUnknown", true);
-        return fields;
+    private static void write(JsonGenerator json, String name, @Nullable Object value) {
+        json.writeName(name);
+        Fields.write(json, value);
     }
 
-    private static void putIf(boolean present, Map<String, @Nullable Object> fields, String name, Object value) {
+    private static void writeIf(boolean present, JsonGenerator json, String name, Object value) {
         if (present) {
-            fields.put(name, value);
+            write(json, name, value);
         }
     }
 
@@ -130,13 +148,16 @@ final class OverviewJson {
                 .build();
         Map<String, Risk> risks = new TreeMap<>();
         Map<String, Integer> groupsByRisk = new HashMap<>();
+        Set<String> codes = new HashSet<>();
         List<LostMessages> lost = new ArrayList<>();
         for (GroupStatus group : view.groups().values()) {
-            group.getRisksList().forEach(risk -> risks.putIfAbsent(risk.getCode(), risk));
-            group.getRisksList().stream()
-                    .map(Risk::getCode)
-                    .distinct()
-                    .forEach(code -> groupsByRisk.merge(code, 1, Integer::sum));
+            codes.clear();
+            for (Risk risk : group.getRisksList()) {
+                if (codes.add(risk.getCode())) {
+                    risks.putIfAbsent(risk.getCode(), risk);
+                    groupsByRisk.merge(risk.getCode(), 1, Integer::sum);
+                }
+            }
             if (group.hasLost()) {
                 lost.add(group.getLost());
             }

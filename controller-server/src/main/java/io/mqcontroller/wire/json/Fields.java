@@ -18,6 +18,12 @@ import tools.jackson.core.JsonGenerator;
 public final class Fields {
     private Fields() {}
 
+    /** Writes one value itself, where building a map for each of very many would be too slow. */
+    @FunctionalInterface
+    public interface Streamed {
+        void writeTo(JsonGenerator out);
+    }
+
     /** An object with these fields, in this order. The caller may add more. */
     public static Map<String, @Nullable Object> object(@Nullable Object... namesAndValues) {
         Map<String, @Nullable Object> object = new LinkedHashMap<>();
@@ -45,6 +51,7 @@ public final class Fields {
                 elements.forEach(element -> write(out, element));
                 out.writeEndArray();
             }
+            case Streamed streamed -> streamed.writeTo(out);
             default -> out.writeString(value.toString());
         }
     }

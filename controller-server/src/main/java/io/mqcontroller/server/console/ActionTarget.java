@@ -6,12 +6,14 @@ import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupKey;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Names what a call applies to. A request that is malformed, or names several kinds of target, is of no kind.
  *
  * @param machine the host part of addresses
  */
+@NullMarked
 record ActionTarget(Optional<GroupKey> group, Optional<BrokerId> replica, String machine, boolean all) {
     private static final ActionTarget NONE = new ActionTarget(Optional.empty(), Optional.empty(), "", false);
 

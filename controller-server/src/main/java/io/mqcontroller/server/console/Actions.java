@@ -19,8 +19,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
 
 /** Carries out the actions of operators on the leader. The controller that the browser reaches has checked their permission. */
+@NullMarked
 final class Actions {
     private final ConsoleSources sources;
     private final Executor thread;

@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.NullMarked;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.StreamWriteFeature;
@@ -24,6 +25,7 @@ import tools.jackson.core.json.JsonFactory;
  * @param leading whether the leader has answered
  * @param body a JSON object
  */
+@NullMarked
 record ApiResponse(int status, boolean leading, Body body) {
     private static final JsonFactory JSON = JsonFactory.builderWithJackson2Defaults()
             .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)

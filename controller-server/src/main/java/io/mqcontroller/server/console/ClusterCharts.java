@@ -5,11 +5,13 @@ import io.mqcontroller.proto.controller.ChartSample;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Keeps the last half hour of the cluster's charts. A follower records unknown values, which the leader's samples replace when they
  * arrive. So a time without a leader stays a gap. Owned by the console's thread.
  */
+@NullMarked
 final class ClusterCharts {
     static final int CAPACITY = 900;
     private static final int UNKNOWN = -1;

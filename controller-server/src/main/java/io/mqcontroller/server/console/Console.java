@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +32,7 @@ import org.slf4j.LoggerFactory;
  * Serves the web console at {@code /}. It authenticates the browser, and has the leader answer each call of the API. If the leader does
  * not respond, a read gets this controller's own view, and an action fails.
  */
+@NullMarked
 public final class Console {
     private static final Logger LOG = LoggerFactory.getLogger(Console.class);
     private static final String API = "/api/v1/";

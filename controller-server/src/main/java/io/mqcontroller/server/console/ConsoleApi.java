@@ -16,6 +16,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +24,7 @@ import org.slf4j.LoggerFactory;
  * Answers the console's API from what this controller knows, for its own page and for those of its followers. Every controller runs it,
  * also one without an HTTP port, because it may become the leader. Without an open page it only records the charts.
  */
+@NullMarked
 public final class ConsoleApi implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleApi.class);
     private static final long SAMPLE_INTERVAL_MS = 2_000;

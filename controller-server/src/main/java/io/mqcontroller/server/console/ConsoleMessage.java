@@ -6,8 +6,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
 
 /** Lists the console's own sentences with their HTTP status. The page translates each by its name and its values. */
+@NullMarked
 public enum ConsoleMessage {
     SWITCHED_OVER(200, "broker {replica} is now the master, under epoch {epoch}"),
     ELECTED(200, "broker {replica} is now the master, under epoch {epoch}"),

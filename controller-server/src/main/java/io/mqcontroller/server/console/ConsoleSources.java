@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Holds the sources of the console's data. Any thread may call them, and only {@code checks} may block.
@@ -20,6 +21,7 @@ import java.util.function.Supplier;
  * @param quorum whether the controllers keep their majority without a place; empty unless this controller leads
  * @param checks the ones behind {@code /readyz}; they may take a second
  */
+@NullMarked
 public record ConsoleSources(
         String version,
         ControllerMembers members,

@@ -20,9 +20,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Gathers the page of one group: its status, why actions are not possible, its events and its charts. Owned by the console's thread. */
+@NullMarked
 final class GroupPage {
     private static final int MAX_EVENTS = 100;
 

@@ -9,12 +9,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers how far each replica was behind in the last half hour, for the page of its group. It keeps only changes of the rounded lag,
  * so that thousands of healthy groups cost nothing. Owned by the console's thread.
  */
+@NullMarked
 final class LagHistory {
     static final long KEPT_MS = TimeUnit.MINUTES.toMillis(30);
 

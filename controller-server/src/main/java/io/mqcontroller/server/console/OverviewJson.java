@@ -30,10 +30,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
 /** Selects and counts the fields of the console's overview. A row names its fields as {@link GroupJson} does, and omits the empty ones. */
+@NullMarked
 final class OverviewJson {
     private static final int NAMED_PROBLEMS = 3;
     private static final JsonView<Risk> RISK = JsonView.of(Risk.getDefaultInstance());

@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Counts, for each machine and each zone, the leader's answers on whether the groups would keep their messages and their writes. */
+@NullMarked
 final class Places {
     private static final int MAX_NAMED = 100;
     private static final String YES = "YES";

@@ -3,8 +3,10 @@ package io.mqcontroller.server.console;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 
 /** Lists the calls of the console's API that the leader answers. */
+@NullMarked
 enum Route {
     STATE,
     GROUP,

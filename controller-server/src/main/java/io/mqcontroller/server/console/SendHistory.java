@@ -7,8 +7,10 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.NullMarked;
 
 /** Remembers the newest samples of the groups' sends, for their charts. Owned by the console's thread. */
+@NullMarked
 final class SendHistory {
     /** Of each sample: the groups with the most failures, and then the busiest. */
     private static final int MAX_GROUPS = 100;

@@ -18,6 +18,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +33,7 @@ import tools.jackson.core.json.JsonFactory;
  * which browsers don't send for other sites' pages ({@code HttpOnly}, {@code SameSite=Strict}), be JSON, which other sites'
  * forms can't send, and have the origin of this page.
  */
+@NullMarked
 final class SignIn {
     private static final Logger LOG = LoggerFactory.getLogger(SignIn.class);
     private static final JsonFactory JSON = new JsonFactory();

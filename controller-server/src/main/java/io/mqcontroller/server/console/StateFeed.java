@@ -13,7 +13,6 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -21,11 +20,14 @@ import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Answers the page's polls with what has changed since their cursor. It keeps nothing for a page: a cursor holds all that the page has
  * seen. Owned by the console's thread.
  */
+@NullMarked
 final class StateFeed {
     private static final int MAX_EVENTS = 200;
 
@@ -173,7 +175,9 @@ final class StateFeed {
         SortedSet<GroupKey> changed = whole ? Collections.emptySortedSet() : changedAfter(cursor.version());
         List<GroupStatus> rows = whole
                 ? List.copyOf(groups.values())
-                : changed.stream().map(groups::get).filter(Objects::nonNull).toList();
+                : changed.stream()
+                        .flatMap(key -> Stream.ofNullable(groups.get(key)))
+                        .toList();
         Map<String, List<?>> lists = new LinkedHashMap<>();
         lists.put("groups", Fields.lazily(rows, OverviewJson::row));
         lists.put(

@@ -1,171 +1,173 @@
-import { post } from './api.js';
+import { call } from './api.js';
 import { ask } from './dialog.js';
-import { element } from './dom.js';
-import { count, duration, set } from './format.js';
+import { byId, element, update } from './dom.js';
+import { count, duration, time } from './format.js';
 import { text } from './language.js';
-import { hostOf, mayElect, successors } from './model.js';
+import { keyOf, lacksMaster } from './model.js';
+import { said } from './translate.js';
 
 const NAMED_GROUPS = 5;
+const NOTICE_MS = 30_000;
+const MINUTE_MS = 60_000;
+const PAUSE_MINUTES = [15, 60, 240, 1440];
 
-function names(groups) {
-  const named = groups.slice(0, NAMED_GROUPS).map((group) => group.name).join(', ');
-  return groups.length > NAMED_GROUPS ? text('actions.and-more', { names: named, n: count(groups.length - NAMED_GROUPS) }) : named;
+const targetOf = ({ cluster, group }) => ({ cluster, group });
+
+function leaseWarning(group) {
+  if (group.condition === 'fresh') return '';
+  return group.leaseLeftMs > 0 ? text('actions.wait-lease', { time: duration(group.leaseLeftMs) }) : text('actions.wait-none');
 }
 
-/** Whether some other machine has a replica that could take over now, as far as this page knows. */
-function hasHeir(group, machine) {
-  return successors(group).some((replica) => hostOf(replica) !== machine);
+function stayWarnings({ staying, stay }) {
+  return [
+    staying > 0 && text('actions.drain-staying', { n: count(staying) }),
+    ...stay.slice(0, NAMED_GROUPS).map(({ group, why }) => `${group}: ${said('CONSOLE', why)}`),
+    staying > NAMED_GROUPS && text('places.more', { n: count(staying - NAMED_GROUPS) }),
+  ];
 }
 
-/** What one may do when signed in. Each is asked back about, with what may come of it; the controller checks it again. */
+/**
+ * Offers the actions to an operator. Each asks for confirmation, with the leader's forecast. An action is described by its `route`, its
+ * button's `label`, the leader's `obstacle`, and a function that returns its `question` with the request's `body`.
+ */
 export class Actions {
-  #session;
   #model;
+  #session;
+  #feed;
+  #notice = null;
 
-  constructor(session, model) {
-    this.#session = session;
+  constructor(model, session, feed) {
     this.#model = model;
+    this.#session = session;
+    this.#feed = feed;
   }
 
-  get areOffered() {
-    return this.#session.mayAct;
+  forCluster() {
+    return this.#panel('all', this.#pauseOrResume({ all: true }, this.#model.summary.pause));
   }
 
-  /** The button for a group as a whole, if it needs one. */
-  forGroup(group, more, say) {
-    if (!this.areOffered || !mayElect(group)) return [];
-    return [this.#button('elect', text('actions.elect-master'), Boolean(more?.trouble), () => this.#ask(
-      {
-        title: text('actions.elect-master-of', { group: group.name }),
-        texts: [
-          text('actions.elect-at-once'),
-          ...this.#wait(group, more),
-        ],
-        label: text('actions.elect'),
-        focus: 'elect',
+  forGroup(group, forecasts) {
+    const { pause } = this.#model.groups.get(keyOf(group)) ?? {};
+    return this.#panel('group', lacksMaster(group) && {
+      route: 'elect',
+      label: text('actions.elect-master'),
+      obstacle: forecasts.elect.obstacle,
+      question: () => ({
+        title: text('actions.elect-master-of', group), body: targetOf(group), danger: forecasts.elect.loses,
+        texts: [text('actions.elect-at-once'), forecasts.elect.loses && text('actions.elect-loses'), leaseWarning(group)],
+      }),
+    }, this.#pauseOrResume(targetOf(group), pause));
+  }
+
+  forReplica(group, { id, address, drained }, forecasts) {
+    const { elect, switchOver } = forecasts.replicas.find((replica) => replica.id === id);
+    const who = text('actions.broker', { id, address, group: group.group });
+    const action = (route, label, title, texts, obstacle, danger) => ({
+      route, label: text(label), obstacle, question: () => ({ title: text(title, { who }), texts, danger, body: { ...targetOf(group), replica: id } }),
+    });
+    const isMaster = id === group.master;
+    const effect = elect.loses ? 'actions.elect-loses' : group.condition === 'fresh' ? 'actions.elect-first' : 'actions.elect-safe';
+    return this.#panel(id,
+      lacksMaster(group) && action('elect', elect.loses ? 'actions.elect-unclean' : 'actions.elect', 'actions.elect-who',
+        [text(effect), leaseWarning(group)], elect.obstacle, elect.loses),
+      !lacksMaster(group) && !isMaster
+        && action('switch-over', 'actions.switch-over', 'actions.switch-over-who', [text('actions.switch-over-what')], switchOver.obstacle),
+      drained
+        ? action('undrain', 'actions.undrain', 'actions.undrain-who', [text('actions.undrain-what', { n: 1 })])
+        : action('drain', 'actions.drain', 'actions.drain-who',
+          [text('actions.drain-until'), isMaster && text(group.successors?.length > 0 ? 'actions.drain-master' : 'actions.drain-stays')]));
+  }
+
+  forMachine({ name: machine, replicas, drained }) {
+    return this.#panel(`machine-${machine}`, drained < replicas && {
+      route: 'drain',
+      label: text('actions.drain'),
+      question: async () => {
+        const { drain } = (await call('GET', `places?${new URLSearchParams({ machine })}`)).data.selected;
+        return {
+          title: text('actions.drain-who', { who: machine }), body: { machine }, danger: drain.staying > 0,
+          texts: [text('actions.drain-until'), drain.moving > 0 && text('actions.drain-moving', { n: count(drain.moving) }), ...stayWarnings(drain)],
+        };
       },
-      'elect', { cluster: group.cluster, name: group.name }, say))];
-  }
-
-  /** The buttons for a replica. */
-  forReplica(group, replica, more, say) {
-    if (!this.areOffered) return [];
-    const target = { cluster: group.cluster, name: group.name, broker: replica.id };
-    const who = text('actions.broker', { id: replica.id, group: group.name });
-    const button = (action, label, disabled, spec) => this.#button(`${action}-${replica.id}`, label, disabled,
-      () => this.#ask({ ...spec, label: spec.label ?? label, focus: `${action}-${replica.id}` }, action, target, say));
-    return [
-      this.#roleButton(group, replica, more, who, button),
-      replica.drained
-        ? button('undrain', text('actions.undrain'), false, {
-          title: text('actions.undrain-who', { who }), texts: [text('actions.undrain-what')],
-        })
-        : button('drain', text('actions.drain'), false, {
-          title: text('actions.drain-who', { who }),
-          texts: [
-            replica.id === group.master ? text('actions.drain-master') : '',
-            text('actions.drain-until'),
-          ],
-        }),
-    ].filter(Boolean);
-  }
-
-  #roleButton(group, replica, more, who, button) {
-    const hindered = Boolean(replica.notElectable);
-    if (!mayElect(group)) {
-      const isSuccessor = successors(group).some(({ id }) => id === replica.id);
-      return replica.id === group.master ? null : button('switch-over', text('actions.switch-over'), !isSuccessor, {
-        title: text('actions.switch-over-who', { who }),
-        texts: [text('actions.switch-over-what')],
-      });
-    }
-    const first = group.state === 'fresh';
-    const safe = first || group.syncStateSet.includes(replica.id);
-    return button('elect', safe ? text('actions.elect') : text('actions.elect-unclean'), hindered || replica.alive === false, {
-      title: text('actions.elect-who', { who }),
-      texts: safe
-        ? [first ? text('actions.elect-first') : text('actions.elect-safe'), ...this.#wait(group, more)]
-        : [
-          text('actions.elect-loses', { set: set(group.syncStateSet) }),
-          text('actions.elect-instead'),
-          ...this.#wait(group, more),
-        ],
-      label: safe ? text('actions.elect') : text('actions.elect-lossy'),
-      danger: !safe,
+    }, drained > 0 && {
+      route: 'undrain',
+      label: text('actions.undrain'),
+      question: () => ({ title: text('actions.undrain-who', { who: machine }), body: { machine }, texts: [text('actions.undrain-what', { n: count(drained) })] }),
     });
   }
 
-  #wait(group, more) {
-    if (group.state === 'fresh') return [];
-    return [more?.leaseLeftMs > 0
-      ? text('actions.wait-lease', { time: duration(more.leaseLeftMs) })
-      : text('actions.wait-none')];
-  }
-
-  /** The buttons for all replicas of a machine. */
-  forMachine(machine, say) {
-    const drained = machine.drained === machine.replicas;
-    const action = drained ? 'undrain' : 'drain';
-    const focus = `${action}-machine-${machine.host}`;
-    const label = drained ? text('actions.undrain') : text('actions.drain');
-    // What may happen is found out when it is asked for: there may be many machines.
-    const begin = () => this.#ask({ ...(drained ? this.#undrainOf(machine) : this.#drainOf(machine)), label, focus }, action,
-      { machine: machine.host }, say);
-    return [
-      this.#button(focus, label, false, begin, `${label} ${machine.host}`),
-      drained && machine.masters > 0
-        ? this.#button(`hindrance-${machine.host}`, text('actions.why-master'), false, () => this.#askHindrance(machine, say))
-        : null,
-    ].filter(Boolean);
-  }
-
-  #undrainOf(machine) {
-    return {
-      title: text('actions.undrain-who', { who: machine.host }),
-      texts: [text('actions.undrain-machine', { n: count(machine.replicas) })],
-    };
-  }
-
-  #drainOf({ host, replicas }) {
-    const mastered = [...this.#model.groups.values()]
-      .filter((group) => group.replicas.some((replica) => replica.id === group.master && hostOf(replica) === host));
-    const stuck = mastered.filter((group) => !hasHeir(group, host));
-    return {
-      title: text('actions.drain-who', { who: host }),
-      texts: [
-        text('actions.drain-machine', { n: count(replicas) }),
-        mastered.length === 1 ? text('actions.drain-one-master') : '',
-        mastered.length > 1 ? text('actions.drain-masters', { n: count(mastered.length) }) : '',
-        stuck.length > 0 ? text('actions.stuck', { names: names(stuck) }) : '',
-      ],
-      danger: stuck.length > 0,
-    };
-  }
-
-  /** To ask for a drain again changes nothing, and tells how far it is. */
-  async #askHindrance(machine, say) {
-    try {
-      const { status, told } = await post('/api/v1/drain', { machine: machine.host });
-      if (status !== 401) say(`${told.message}.`);
-    } catch {
-      say(text('page.no-answer'));
+  #pauseOrResume(target, pause) {
+    const scope = target.group ?? text('actions.all-groups');
+    if (pause) {
+      const question = () => ({ title: text('actions.resume-of', { scope }), texts: [text('actions.resume-what')], body: target });
+      return { route: 'resume', label: text('actions.resume'), question };
     }
-  }
-
-  #button(action, label, disabled, onclick, name = label) {
-    return element('button', { type: 'button', 'data-action': action, 'aria-label': name, disabled, onclick }, label);
-  }
-
-  #ask(spec, action, target, say) {
-    const back = () => {
-      const same = [...document.querySelectorAll('button[data-action]')].find((button) => button.dataset.action === spec.focus && !button.disabled);
-      return same ?? document.querySelector('dialog[open] button, #detail:not([hidden]) button');
+    const question = () => {
+      const length = element('select', { id: 'pause-length' }, PAUSE_MINUTES.map((minutes) => element('option',
+        { value: minutes * MINUTE_MS, selected: minutes === 60 }, duration(minutes * MINUTE_MS))));
+      const reason = element('input', { id: 'pause-reason', type: 'text', maxlength: 200 });
+      return {
+        title: text('actions.pause-of', { scope }), texts: [text('actions.pause-what')], danger: true,
+        fields: [element('label', {}, text('actions.pause-length'), length), element('label', {}, text('actions.pause-reason'), reason)],
+        get body() { return { ...target, durationMs: Number(length.value), reason: reason.value }; },
+      };
     };
-    ask({ ...spec, back }, async () => {
-      const { ok, status, told } = await post(`/api/v1/${action}`, target);
-      if (status === 401) return ''; // the session asks for a sign-in, in place of this dialog
-      if (ok) say(text('actions.done', { what: told.message }));
-      return ok ? '' : told.message;
+    return { route: 'pause', label: text('actions.pause'), question };
+  }
+
+  /** The reason for a disabled button is visible text, because a phone shows no tooltip. */
+  #panel(subject, ...actions) {
+    const { session, source, isOld } = this.#model;
+    if (!session.operator) return null;
+    const ofAll = isOld ? text('actions.not-current') : !source.fromLeader && said('CONSOLE', source.why);
+    const reasonOf = ({ obstacle }) => ofAll || (obstacle && said('CONSOLE', { ...obstacle, text: said('WHY', obstacle) }));
+    const offered = actions.filter(Boolean);
+    const reasons = [...new Set(offered.map(reasonOf).filter(Boolean))];
+    return element('div', { class: 'panel', role: 'group', 'aria-label': `${text('machines.action')} ${subject}` },
+      offered.map((action) => element('button', {
+        type: 'button', 'data-action': `${action.route}-${subject}`, onclick: () => this.#ask(action),
+        ...(reasonOf(action) && { disabled: true, 'aria-describedby': `why-${subject}` }),
+      }, action.label)),
+      reasons.length > 0 && element('small', { class: 'why soft', id: `why-${subject}` }, reasons.join('; ')));
+  }
+
+  async #ask({ route, label, question }) {
+    const asked = await Promise.resolve(question()).catch(() => null);
+    if (this.#session.isClosed || document.querySelector('dialog[open]')) return;
+    if (!asked) {
+      this.#notify({ say: () => text('page.no-answer') });
+      return;
+    }
+    ask({ label, ...asked }, async () => {
+      const { body } = asked;
+      const { status, data, error } = await call('POST', route, body);
+      if (status === 401) {
+        this.#session.rejectAction();
+      } else if (error) {
+        return said('CONSOLE', error);
+      } else {
+        this.#notify({ say: () => text('actions.done', { what: said('CONSOLE', data) }), key: keyOf(body), epoch: Number(data.values.epoch) });
+      }
+      this.#feed.poll();
+      return '';
     });
+  }
+
+  #notify(notice) {
+    this.#notice = { ...notice, at: Date.now() };
+    if (!this.#session.isClosed) this.showNotice();
+  }
+
+  dismissNotice() {
+    this.#notice = null;
+  }
+
+  /** Shows the result of the last action for a while. One that names a master goes as soon as that is no longer true. */
+  showNotice() {
+    const { say, at, key, epoch } = this.#notice ?? {};
+    const group = this.#model.groups.get(key);
+    const isOutdated = group && (group.masterEpoch > epoch || (group.masterEpoch === epoch && lacksMaster(group)));
+    if (isOutdated || Date.now() - at > NOTICE_MS) this.dismissNotice();
+    update(byId('notice'), this.#notice && `${time(at)} ${say()}`);
   }
 }

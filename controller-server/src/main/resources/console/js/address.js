@@ -7,7 +7,7 @@ const VIEWS = { group: 2, machines: 0, machine: 1, zone: 1 };
 export const addressOf = (view, ...names) => `#/${[view, ...names].map(encodeURIComponent).join('/')}`;
 
 /** A link to the page of a group. */
-export const groupLink = ({ cluster, name }) => element('a', { href: addressOf('group', cluster, name), title: `${cluster} / ${name}` }, name);
+export const groupLink = ({ cluster, group }) => element('a', { href: addressOf('group', cluster, group), title: `${cluster} / ${group}` }, group);
 
 /** The view at an address: its name, the names in it, and how the list is searched. Null if there is none. */
 export function viewAt(address) {

@@ -1,26 +1,18 @@
 const TIMEOUT_MS = 20_000;
 
-let onUnauthenticated = () => {};
-
-/** Names what runs when a request is rejected for lack of a session. It is told whether that request was an action. */
-export function whenUnauthenticated(listener) {
-  onUnauthenticated = listener;
+/**
+ * Calls the controller. The response has `data` or `error`, and usually `session` and `source`. Throws if the outcome is unknown, as after
+ * a timeout or a proxy's 502.
+ */
+export async function call(method, path, body) {
+  const response = await fetch(`/api/v1/${path}`, {
+    method,
+    headers: { Accept: 'application/json', ...(body && { 'Content-Type': 'application/json' }) },
+    body: body && JSON.stringify(body),
+    signal: AbortSignal.timeout(TIMEOUT_MS),
+  });
+  const { status } = response;
+  // A rejection is certain in any format.
+  const isPlainRejection = status >= 400 && status < 500 && !response.headers.get('Content-Type')?.includes('json');
+  return { status, ...(isPlainRejection ? { error: { text: (await response.text()).trim() } } : await response.json()) };
 }
-
-/** What a path answers: whether it was done, the status, and the answer. Throws if the outcome is unknown. */
-async function answerTo(path, options) {
-  const answer = await fetch(path, { ...options, signal: AbortSignal.timeout(TIMEOUT_MS) });
-  const { ok, status } = answer;
-  if (status === 401) onUnauthenticated(options.method === 'POST');
-  // A rejection is certain in any format. A proxy's 502 or 504 is not.
-  const isPlainRejection = status >= 400 && status < 500 && !answer.headers.get('Content-Type')?.includes('json');
-  return { ok, status, told: isPlainRejection ? { message: (await answer.text()).trim() } : await answer.json() };
-}
-
-export const get = (path) => answerTo(path, {});
-
-export const post = (path, body) => answerTo(path, {
-  method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body),
-});
-
-export const remove = (path) => answerTo(path, { method: 'DELETE' });

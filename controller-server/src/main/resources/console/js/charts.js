@@ -1,5 +1,5 @@
 import uPlot from '../uplot/uPlot.esm.js';
-import { byId, element } from './dom.js';
+import { byId, element, update } from './dom.js';
 import { count } from './format.js';
 import { text } from './language.js';
 
@@ -22,28 +22,27 @@ function clocks(splits) {
 
 /** The last half hour, of what this controller has seen since it started. */
 export class Charts {
+  #place = byId('charts');
   #plots = [];
-  #samples = [];
 
   constructor() {
-    new ResizeObserver(() => this.#resize()).observe(byId('charts'));
+    new ResizeObserver(() => this.#resize()).observe(this.#place);
   }
 
-  /** Draws anew, also for other colours. */
-  draw(samples = this.#samples) {
-    this.#samples = samples;
+  /** Makes the next update draw with the current colours and language. */
+  reset() {
     this.#plots.forEach((plot) => plot.chart.destroy());
-    byId('charts').replaceChildren();
-    this.#plots = CHARTS.map((chart) => this.#plot(chart));
-    this.update();
+    this.#place.replaceChildren();
+    this.#plots = [];
   }
 
-  update() {
+  update(samples, isOld) {
+    if (this.#plots.length === 0) this.#plots = CHARTS.map((chart) => this.#plot(chart));
     this.#plots.forEach(({ spec, chart, value, figure }) => {
-      const ys = this.#samples.map((sample) => (sample[spec.column] < 0 ? null : sample[spec.column] / spec.scale));
-      chart.setData([this.#samples.map((sample) => sample[0] / 1000), ys]);
-      const last = ys.at(-1);
-      value.textContent = last === null || last === undefined ? '–' : Number(last.toFixed(1)).toLocaleString('en');
+      const ys = samples.map((sample) => (sample[spec.column] < 0 ? null : sample[spec.column] / spec.scale));
+      chart.setData([samples.map((sample) => sample[0] / 1000), ys]);
+      const last = isOld ? null : ys.at(-1) ?? null;
+      update(value, last === null ? '–' : count(Number(last.toFixed(1))));
       figure.setAttribute('aria-label', `${text(spec.title)}: ${value.textContent}`);
     });
   }
@@ -51,7 +50,7 @@ export class Charts {
   #plot(spec) {
     const value = element('b', {});
     const figure = element('figure', { role: 'img' }, element('figcaption', {}, text(spec.title), value));
-    byId('charts').append(figure);
+    this.#place.append(figure);
     const axis = { stroke: colour('--soft'), grid: { stroke: colour('--line'), width: 1 }, ticks: { show: false }, font: '11px system-ui' };
     const options = {
       width: Math.max(120, figure.clientWidth),

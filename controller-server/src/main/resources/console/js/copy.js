@@ -13,18 +13,17 @@ async function copy(code) {
   if (!copied) throw new Error('not copied');
 }
 
-/** Lines for a shell or a file, with a button that copies them. `name` tells the button from others on the page. */
-export function copyable(lines, name) {
-  const words = lines.split(/(\s+)/).map((part) => (part.trim() ? element('span', {}, part) : part));
-  const code = element('pre', {}, ...words);
-  const button = element('button', { type: 'button', 'data-action': `copy-${name}` }, text('copy.copy'));
-  button.addEventListener('click', async () => {
-    try {
-      await copy(code);
-      button.textContent = text('copy.copied');
-    } catch {
-      getSelection().selectAllChildren(code); // ready for the keyboard
-    }
-  });
-  return element('div', { class: 'copyable' }, code, button);
+async function onclick({ currentTarget: button }) {
+  const code = button.previousElementSibling;
+  try {
+    await copy(code);
+    button.textContent = text('copy.copied');
+  } catch {
+    getSelection().selectAllChildren(code); // The keyboard can then copy it.
+  }
 }
+
+/** Lines for a shell or a file, with a button that copies them. */
+export const copyable = (lines) => element('div', { class: 'copyable' },
+  element('pre', {}, lines.split(/(\s+)/).map((part) => (part.trim() ? element('span', {}, part) : part))),
+  element('button', { type: 'button', onclick }, text('copy.copy')));

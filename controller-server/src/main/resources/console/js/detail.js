@@ -1,38 +1,33 @@
-import { get } from './api.js';
-import { byId, element, facts } from './dom.js';
+import { byId, element, facts, update } from './dom.js';
 import { survivalOf } from './durability.js';
 import { bytes, count, duration, pauseTerms, phaseOf, set, time } from './format.js';
 import { historyOf } from './history.js';
 import { lagChart } from './lags.js';
-import { said, text } from './language.js';
+import { text } from './language.js';
 import { lossesOf } from './losses.js';
-import { STATES } from './model.js';
-import { sendChart } from './sends.js';
+import { conditionOf } from './model.js';
+import { riskOf } from './nodes.js';
 import { explained, isOfPause, shownBelow } from './problems.js';
+import { sendChart } from './sends.js';
 import { settingsOf } from './settings.js';
-import { Timeline } from './timeline.js';
+import { showEvents } from './timeline.js';
+import { said } from './translate.js';
 
-const REFRESH_MS = 2000;
+/** Returns a text of the leader, by the reason that comes with it. */
+const reason = (family, english, known) => english && said(family, { ...known, text: english });
 
-/** Why something can't be, as the leader says it, or in the page's language by its code. */
-const reason = (english, known) => (known ? said(`WHY_${known.code}`, english, known) : english);
-
-function lastHeard(replica) {
-  const ago = duration(replica.silentMs);
-  return replica.heardThrough.length > 0
-    ? text('detail.ago-through', { time: ago, nodes: replica.heardThrough.join(', ') })
-    : text('detail.ago', { time: ago });
+function lastHeard({ heartbeatAgeMs, heardThrough }) {
+  return text(heardThrough.length > 0 ? 'detail.ago-through' : 'detail.ago', { time: duration(heartbeatAgeMs), nodes: heardThrough.join(', ') });
 }
 
-function lagOf(replica) {
-  if (replica.silentMs === undefined) return ''; // only the row is known yet
-  if (replica.aheadBytes) return text('detail.ahead', { bytes: bytes(replica.aheadBytes) });
-  if (replica.lagBytes === undefined) return '–';
+function lagOf({ aheadBytes, lagBytes, lagMessages, lagMs, connectedToMaster }) {
+  if (aheadBytes) return text('detail.ahead', { bytes: bytes(aheadBytes) });
+  if (lagBytes === null) return '–';
   return [
-    replica.lagMessages === undefined ? '' : text('detail.messages', { n: count(replica.lagMessages) }),
-    bytes(replica.lagBytes),
-    replica.lagMs === undefined ? '' : text('detail.caught-up', { time: duration(replica.lagMs) }),
-    replica.connected === false ? text('detail.not-connected') : '',
+    lagMessages !== null && text('detail.messages', { n: count(lagMessages) }),
+    bytes(lagBytes),
+    lagMs !== null && text('detail.caught-up', { time: duration(lagMs) }),
+    connectedToMaster === false && text('detail.not-connected'),
   ].filter(Boolean).join(', ');
 }
 
@@ -59,7 +54,7 @@ function deliveriesOf({ recentPulls, pullFailure, overdue, dropped, retentionHol
 }
 
 /** What a replica's agent measures, as pairs of name and value. A worse problem of the group would hide it otherwise. */
-function measuredBy({ health, clockSkewMs = 0 }) {
+function measuredBy({ health, clockSkewMs }) {
   if (!health) return [];
   const sends = counted(health.recentSends);
   return [
@@ -68,208 +63,87 @@ function measuredBy({ health, clockSkewMs = 0 }) {
     ...deliveriesOf(health),
     [text('detail.clock-ahead'), clockSkewMs > 0 ? duration(clockSkewMs) : ''],
     [text('detail.clock-behind'), clockSkewMs < 0 ? duration(-clockSkewMs) : ''],
-[text('detail.sync-wait'), health.slowDisk ? duration(health.syncWaitMs) : ''],
+    [text('detail.sync-wait'), health.slowDisk ? duration(health.syncWaitMs) : ''],
     ...health.failedChecks.map(({ address, reason: why }) => [text('detail.failed-check'), `${address}: ${why}`]),
   ];
 }
 
-/** What an operator must know of a group even while it accepts writes. */
-function warningsOf({ pause, phase }, more) {
-  const flapping = more?.flapping;
-  return [
-    phase && text('events.phase', { phase: phaseOf(phase) }),
-    pause && !isOfPause(more?.problem) && text('pause.of-group', { terms: pauseTerms(pause) }),
-    flapping && text(flapping.backoffMs > 0 ? 'detail.braked' : 'detail.flapping', {
-      n: flapping.elections, window: duration(flapping.windowMs), time: duration(flapping.backoffMs),
-    }),
-    ...(more?.replicas ?? []).flatMap(({ id, settingWarnings = [] }) => settingWarnings.map((warning) => text('detail.misspelt', { id, warning }))),
-  ].filter(Boolean).map((warning) => element('p', { class: 'warning' }, warning));
+/** What only the leader knows of a replica. */
+const livenessOf = (replica, isMaster) => [
+  [text('detail.why-down'), replica.down && said('OBSERVED', replica.down)],
+  [text('detail.heartbeat'), replica.heartbeatAgeMs !== null && lastHeard(replica)],
+  [text('detail.timeout'), replica.timeoutMs > 0 && duration(replica.timeoutMs)],
+  [text('detail.log-begin'), Number.isInteger(replica.minOffset) && count(replica.minOffset)],
+  [text('detail.lacks-backlog'), replica.lacksBacklog && text('detail.yes')],
+  [text('detail.log-end'), replica.maxOffset >= 0 && text('detail.with-epoch', { what: count(replica.maxOffset), epoch: replica.lastEpoch })],
+  [text('detail.behind'), !isMaster && lagOf(replica)],
+  [text('detail.lease'), replica.leaseRemainingMs > 0 && duration(replica.leaseRemainingMs)],
+  [text('detail.unfit'), reason('UNFIT', replica.unfit, { code: replica.unfitCode?.replace(/^unfit_/i, ''), values: { text: replica.unfit } })],
+  [text('detail.not-electable'), reason('WHY', replica.notElectable, replica.notElectableReason)],
+  [text('detail.why-not-in-sync'), reason('WHY', replica.notInSync, replica.notInSyncReason)],
+  ...measuredBy(replica),
+];
+
+function replicaOf(group, replica, details, actions) {
+  const inSet = group.syncStateSet.includes(replica.id);
+  const isMaster = replica.id === group.master;
+  const isKnown = replica.alive !== null;
+  const chip = (kind, label) => element('span', { class: `chip ${kind}` }, text(label));
+  const lags = isKnown && !isMaster && details.lags.find(({ id }) => id === replica.id);
+  return element('section', { class: 'replica', 'data-key': replica.id },
+    element('h3', {}, element('span', { class: 'address' }, `${replica.id} · ${replica.address}`),
+      !isKnown && chip('unknown', 'replica.unknown'),
+      replica.alive === false && chip('dead', replica.starting ? 'replica.starting' : 'replica.not-alive'),
+      replica.alive && chip('', isMaster ? 'replica.master' : 'replica.slave'),
+      isKnown && !isMaster && (inSet ? chip('in', 'replica.in-set') : chip('out', 'replica.not-in-sync')),
+      replica.drained && chip('', 'replica.drained')),
+    actions.forReplica(group, replica, details.actions),
+    facts(
+      [text('detail.zone'), replica.zone],
+      [text('detail.agent'), text(replica.agent ? 'detail.yes' : 'detail.no')],
+      ...(isKnown ? livenessOf(replica, isMaster) : [])),
+    lags && lagChart(lags.points));
 }
 
-/** Shows the page of one group in place of the overview, and asks again every two seconds while it is open. */
-export class Detail {
-  #model;
-  #panel = byId('group');
-  #timeline;
-  #actions;
-  #leave;
-  #key = null;
-  #seen = false;
-  #more = null;
-  #past = null;
-  #note = '';
-  #said = '';
-  #timer = 0;
-  #before = null;
+function rolesOf(group, { sends, events }) {
+  const { master, masterEpoch, syncStateSet, syncStateSetEpoch, leaseLeftMs } = group;
+  const named = `${master} · ${group.replicas.find(({ id }) => id === master)?.address}`;
+  const what = group.state === 'unknown' ? text('groups.recorded', { master: named }) : named;
+  return element('section', { class: 'roles' },
+    element('h3', {}, text('detail.roles')),
+    facts(
+      master === null ? [text('groups.epoch'), masterEpoch] : [text('groups.master'), text('detail.with-epoch', { what, epoch: masterEpoch })],
+      ['SyncStateSet', text('detail.with-epoch', { what: set(syncStateSet), epoch: syncStateSetEpoch })],
+      [text('detail.lease'), leaseLeftMs > 0 && text('detail.lease-left', { time: duration(leaseLeftMs) })]),
+    sends.length > 0 && sendChart(sends, events),
+    historyOf(events, group));
+}
 
-  /** @param leave goes back to the list, which closes it */
-  constructor(model, actions, leave) {
-    this.#model = model;
-    this.#timeline = new Timeline(byId('group-events'), model, { namesGroups: false });
-    this.#actions = actions;
-    this.#leave = leave;
-  }
+function bodyOf(group, details, actions) {
+  const { problem, replicaProblem, pause, phase, losses, risks = [] } = group;
+  const repeatsPause = isOfPause(problem) && group.troubleReason?.code === 'ELECTIONS_PAUSED';
+  const warning = (sentence) => element('p', { class: 'warning' }, sentence);
+  return [
+    phase !== 'serving' && warning(text('events.phase', { phase: phaseOf(phase) })),
+    pause && !pause.allGroups && !isOfPause(problem) && warning(text('pause.of-group', { terms: pauseTerms(pause) })),
+    problem?.text && explained(problem, !repeatsPause && reason('WHY', group.trouble, group.troubleReason)),
+    lossesOf(text('losses.title'), losses.filter(({ state }) => state === 'open')),
+    replicaProblem && replicaProblem.code !== problem?.code && explained(shownBelow(problem, replicaProblem)),
+    element('div', { class: 'cards' }, rolesOf(group, details), survivalOf(group.survives)),
+    element('div', { class: 'replicas cards' }, group.replicas.map((replica) => replicaOf(group, replica, details, actions))),
+    risks.length > 0 && element('section', { class: 'risks' }, element('h3', {}, text('risks.title')), element('ul', {}, risks.map((risk) => riskOf(risk)))),
+    settingsOf(group.replicas),
+    lossesOf(text('losses.closed'), losses.filter(({ state }) => state !== 'open')),
+  ];
+}
 
-  /** Shows the group that is open as it is now, if it is one of these. */
-  refreshAfter(changed) {
-    if (changed.has(this.#key)) this.show();
-  }
-
-  /** Of the open group, or null. */
-  get key() {
-    return this.#key;
-  }
-
-  get isOpen() {
-    return this.#key !== null;
-  }
-
-  open(key) {
-    if (this.#key === key) return;
-    this.#before ??= document.activeElement;
-    this.#key = key;
-    this.#seen = false;
-    this.#more = null;
-    this.#past = null;
-    this.#note = '';
-    this.#said = '';
-    byId('overview').hidden = true;
-    byId('detail').hidden = false;
-    this.#panel.replaceChildren();
-    this.show();
-    this.#panel.querySelector('button')?.focus();
-    this.#ask();
-  }
-
-  close() {
-    if (this.#key === null) return;
-    this.#key = null;
-    clearTimeout(this.#timer);
-    byId('detail').hidden = true;
-    byId('overview').hidden = false;
-    (this.#before?.isConnected && this.#before !== document.body ? this.#before : byId('grid')).focus();
-    this.#before = null;
-  }
-
-  /** Says what came of an action. */
-  #say(text) {
-    this.#said = text;
-    this.show();
-  }
-
-  /** Somebody is copying something out of it. */
-  #isSelectedFrom() {
-    const selection = getSelection();
-    return !selection.isCollapsed && this.#panel.contains(selection.anchorNode);
-  }
-
-  /** As the model has it now. */
-  show() {
-    if (this.#key === null || this.#isSelectedFrom()) return;
-    const focused = this.#panel.contains(document.activeElement) ? document.activeElement.dataset.action : undefined;
-    const group = this.#model.groups.get(this.#key);
-    this.#seen ||= group !== undefined;
-    const [name, cluster] = this.#key.split('\n');
-    const close = element('button', { type: 'button', 'data-action': 'close', onclick: this.#leave }, `← ${text('page.all-groups')}`);
-    const scrolled = this.#panel.scrollTop;
-    const state = STATES[group?.state];
-    const title = element('div', { class: 'title' }, close,
-      element('h2', { id: 'detail-title' }, name, ' ', element('small', { class: 'soft' }, cluster)),
-      state && !this.#more?.problem ? element('span', { class: `state ${state.tone}` }, text(state.label)) : null,
-      ...(group ? this.#actions.forGroup(group, this.#more, (text) => this.#say(text)) : []));
-    this.#timeline.load(this.#past?.events ?? []);
-    this.#panel.replaceChildren(title, ...(group ? this.#body(group) : [element('p', {}, this.#seen ? text('detail.removed') : text('detail.absent'))]));
-    this.#panel.scrollTop = scrolled;
-    if (focused !== undefined) {
-      const buttons = [...this.#panel.querySelectorAll('button:not([disabled])')];
-      (buttons.find((button) => button.dataset.action === focused) ?? close).focus({ preventScroll: true });
-    }
-  }
-
-  #body(group) {
-    const more = this.#more;
-    const losses = more?.losses ?? [];
-    const [pause] = [group.pause, this.#model.problems.pause].filter(Boolean).sort((a, b) => b.until - a.until);
-    const obstacle = isOfPause(more?.problem) && more.troubleReason?.code === 'ELECTIONS_PAUSED' ? '' : reason(more?.trouble, more?.troubleReason);
-    const detailed = (replica) => ({ ...replica, ...more?.replicas.find((known) => known.id === replica.id) });
-    return [
-      this.#said ? element('p', { role: 'status' }, this.#said) : null,
-      this.#note ? element('p', { class: 'soft' }, this.#note) : null,
-      ...warningsOf(group, more),
-      more?.problem ? explained(more.problem, obstacle, pause) : null,
-      lossesOf(text('losses.title'), losses.filter((loss) => loss.state === 'OPEN')),
-      more?.replicaProblem ? explained(shownBelow(more.problem, more.replicaProblem), '', pause) : null,
-      element('div', { class: 'cards' }, this.#roles(group), survivalOf(more?.survives ?? [])),
-      element('div', { class: 'cards replicas' }, ...group.replicas.map((replica) => this.#replica(group, detailed(replica)))),
-      settingsOf(more?.replicas ?? []),
-      lossesOf(text('losses.closed'), losses.filter((loss) => loss.state !== 'OPEN')),
-    ].filter(Boolean);
-  }
-
-  #roles(group) {
-    const leaseLeftMs = this.#more?.leaseLeftMs;
-    return element('section', {},
-      element('h3', {}, text('detail.roles')),
-      facts(
-        group.master === null
-          ? [text('groups.epoch'), group.masterEpoch]
-          : [text('groups.master'), text('detail.with-epoch', { what: group.master, epoch: group.masterEpoch })],
-        ['SyncStateSet', text('detail.with-epoch', { what: set(group.syncStateSet), epoch: group.syncStateSetEpoch })],
-        [text('detail.lease'), leaseLeftMs > 0 ? text('detail.lease-left', { time: duration(leaseLeftMs) }) : '']),
-      this.#past?.sends ? sendChart(this.#past.sends, this.#past.events) : null,
-      this.#past ? historyOf(this.#past.events, group) : null);
-  }
-
-  #replica(group, replica) {
-    const inSet = group.syncStateSet.includes(replica.id);
-    const isMaster = replica.id === group.master;
-    return element('section', { class: 'replica' },
-      element('h3', {}, `${replica.id} · ${replica.address}`,
-        replica.alive === false
-          ? element('span', { class: 'chip dead' }, text('replica.not-alive'))
-          : element('span', { class: 'chip' }, isMaster ? text('replica.master') : text('replica.slave')),
-        isMaster ? null : element('span', { class: inSet ? 'chip in' : 'chip out' }, inSet ? text('replica.in-set') : text('replica.not-in-sync')),
-        replica.drained ? element('span', { class: 'chip' }, text('replica.drained')) : null),
-      element('div', { class: 'panel' }, ...this.#actions.forReplica(group, replica, this.#more, (text) => this.#say(text))),
-      facts(
-        [text('detail.zone'), replica.zone],
-        [text('detail.heartbeat'), replica.silentMs >= 0 ? lastHeard(replica) : ''],
-        [text('detail.timeout'), replica.timeoutMs ? duration(replica.timeoutMs) : ''],
-        [text('detail.log-begin'), replica.minOffset >= 0 ? count(replica.minOffset) : ''],
-        [text('detail.lacks-backlog'), replica.lacksBacklog ? text('detail.yes') : ''],
-        [text('detail.log-end'), replica.maxOffset >= 0
-          ? text('detail.with-epoch', { what: count(replica.maxOffset), epoch: replica.lastEpoch })
-          : ''],
-        [text('detail.behind'), isMaster ? '' : lagOf(replica)],
-        [text('detail.agent'), replica.agent ? replica.role ?? text('detail.yes') : text('detail.no')],
-        [text('detail.lease'), replica.leaseRemainingMs > 0 ? duration(replica.leaseRemainingMs) : ''],
-        [text('detail.not-electable'), reason(replica.notElectable, replica.notElectableReason)],
-        [text('detail.why-not-in-sync'), reason(replica.notInSync, replica.notInSyncReason)],
-        ...measuredBy(replica)),
-      isMaster ? null : this.#lags(replica.id));
-  }
-
-  #lags(id) {
-    const known = this.#past?.lags.find((lags) => lags.id === id);
-    return known ? lagChart(known.points) : null;
-  }
-
-  async #ask() {
-    clearTimeout(this.#timer);
-    const key = this.#key;
-    const [name, cluster] = key.split('\n');
-    try {
-      const asked = new URLSearchParams({ cluster, name });
-      const [{ ok, told }, past] = await Promise.all([get(`/api/v1/group?${asked}`), get(`/api/v1/history?${asked}`)]);
-      if (this.#key !== key) return;
-      this.#more = ok ? told : null;
-      this.#past = past.ok ? past.told : null;
-      this.#note = ok ? '' : told.message;
-    } catch {
-      if (this.#key !== key) return;
-      this.#note = text('page.no-answer');
-    }
-    this.show();
-    this.#timer = setTimeout(() => this.#ask(), REFRESH_MS);
-  }
+/** Shows the page of one group. */
+export function showDetail(model, actions, cluster, name) {
+  const { data, error } = model.details ?? {};
+  const group = data && model.current(data.group);
+  const condition = group && conditionOf(group);
+  update(byId('detail-title'), name, ' ', element('small', { class: 'soft' }, cluster));
+  update(byId('detail-state'), group && [element('span', { class: `state ${condition.tone}` }, text(condition.label)), actions.forGroup(group, data.actions)]);
+  update(byId('group'), group ? bodyOf(group, data, actions) : error && element('p', {}, said('CONSOLE', error)));
+  showEvents(byId('group-events'), data?.events ?? [], false);
 }

@@ -26,7 +26,7 @@ export function formOf({ title, texts, label, danger = false, fields = [], cance
       const problem = await action();
       if (problem) {
         said.textContent = problem;
-        fields[0]?.focus();
+        event.target.querySelector('input')?.focus();
       }
     } catch {
       said.textContent = text('actions.uncertain');
@@ -41,12 +41,8 @@ export function formOf({ title, texts, label, danger = false, fields = [], cance
     ...fields, said, element('div', { class: 'panel' }, ok, cancel));
 }
 
-/**
- * Shows such a form in a dialog, until `action` returns no problem. The button of a dangerous action does not get the focus.
- *
- * @param back gives the element that has the focus afterwards, for what was clicked may have been drawn anew
- */
-export function ask({ back = () => null, ...question }, action) {
+/** Shows such a form in a dialog, until `action` returns no problem. The button of a dangerous action does not get the focus. */
+export function ask(question, action) {
   const cancel = element('button', { type: 'button', onclick: () => dialog.close() }, text('page.cancel'));
   const form = formOf({ ...question, cancel }, async () => {
     const problem = await action();
@@ -55,10 +51,11 @@ export function ask({ back = () => null, ...question }, action) {
   });
   const onclose = () => {
     dialog.remove();
-    if (document.activeElement === document.body || document.activeElement === null) back()?.focus();
+    // The button that opened it may be gone or disabled by now.
+    if (document.activeElement === document.body) document.querySelector('main:not([hidden]) button')?.focus();
   };
   const dialog = element('dialog', { 'aria-labelledby': form.querySelector('h3').id, onclose }, form);
   document.body.append(dialog);
   dialog.showModal();
-  (question.fields?.[0] ?? (question.danger ? cancel : form.querySelector('.main'))).focus();
+  (form.querySelector('input, select') ?? (question.danger ? cancel : form.querySelector('.main'))).focus();
 }

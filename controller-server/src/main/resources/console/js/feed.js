@@ -1,97 +1,54 @@
-const AGAIN_MS = 2000;
-const TIMEOUT_MS = 15_000;
+import { call } from './api.js';
 
-/** Something comes every other second; a connection on which nothing does is gone, whatever the browser thinks of it. */
-const SILENT_MS = 8000;
+const INTERVAL_MS = 1000;
+const HIDDEN_INTERVAL_MS = 4000;
 
-/**
- * Brings the model what the server says: the state once, then its changes. `onLink` is told whether they come, and since when they
- * don't. `session` is told when the stream breaks, and whether the state may be read. If not, the feed stops, unless that call fails.
- */
+/** Polls the controller for the changes of the state, and for the details of the open view. */
 export class Feed {
   #model;
-  #onLink;
-  #session;
-  #source = null;
-  #attempts = 0;
-  #again = 0;
-  #heardAt = 0;
-  #live = false;
+  #onPoll;
+  #onRejection;
+  #round = 0;
+  #timer = 0;
+  #isStopped = false;
+  #isUserActive = true;
 
-  constructor(model, onLink, session) {
+  /**
+   * @param onPoll runs after each attempt, with the parts of the state that have changed
+   * @param onRejection runs with the response if this browser may not read the state
+   */
+  constructor(model, onPoll, onRejection) {
     this.#model = model;
-    this.#onLink = onLink;
-    this.#session = session;
-    setInterval(() => this.#watch(), 1000);
+    this.#onPoll = onPoll;
+    this.#onRejection = onRejection;
+    // Polls alone must not keep a session alive.
+    ['pointerdown', 'keydown'].forEach((type) => document.addEventListener(type, () => { this.#isUserActive = true; }));
   }
 
-  async start() {
-    const attempt = ++this.#attempts;
-    this.#source?.close();
-    this.#source = null;
-    clearTimeout(this.#again);
-    try {
-      const answer = await fetch('/api/v1/state', { headers: { Accept: 'application/json' }, signal: AbortSignal.timeout(TIMEOUT_MS) });
-      if ([401, 403].includes(answer.status)) {
-        await this.#session.require(await answer.json().catch(() => ({})));
-        return;
-      }
-      if (!answer.ok) throw new Error(`${answer.status}`);
-      const state = await answer.json();
-      if (attempt !== this.#attempts) return; // a later call opens the stream
-      this.#model.load(state);
-      this.#listen(state.cursor);
-      this.#session.notRequired();
-    } catch {
-      if (attempt === this.#attempts) this.#retry();
+  /** Polls now. The response to an earlier poll is ignored. */
+  async poll() {
+    if (this.#isStopped) return;
+    clearTimeout(this.#timer);
+    const round = ++this.#round;
+    const model = this.#model;
+    const query = new URLSearchParams({ ...(model.cursor && { after: model.cursor }), ...(this.#isUserActive && { active: 1 }) });
+    this.#isUserActive = false;
+    const askedAt = Date.now();
+    const [state, details] = await Promise.all([call('GET', `state?${query}`), model.detailsPath && call('GET', model.detailsPath)])
+      .catch(() => []);
+    if (round !== this.#round) return;
+    this.#timer = setTimeout(() => this.poll(), document.hidden ? HIDDEN_INTERVAL_MS : INTERVAL_MS);
+    if ([401, 403].includes(state?.status)) {
+      this.#onRejection(state);
+      return;
     }
+    model.hasFailed = !state?.data;
+    if (state?.data) model.take(state, details, askedAt);
+    this.#onPoll(state?.data ?? {});
   }
 
-  #listen(cursor) {
-    const source = new EventSource(`/api/v1/events?after=${encodeURIComponent(cursor)}`);
-    const on = (name, action) => source.addEventListener(name, (event) => {
-      this.#heard();
-      action(JSON.parse(event.data));
-    });
-    source.onopen = () => this.#heard();
-    source.onerror = () => {
-      this.#lost();
-      this.#session.check();
-      // The browser comes back by itself, from the last event on, unless the server has refused it.
-      if (source.readyState === EventSource.CLOSED) this.#retry();
-    };
-    on('groups', (change) => this.#model.changeGroups(change));
-    on('nodes', (nodes) => this.#model.changeNodes(nodes));
-    on('problems', (problems) => this.#model.changeProblems(problems));
-    on('history', (event) => this.#model.addEvent(event));
-    on('amended', (event) => this.#model.amendEvent(event));
-    on('sample', (sample) => this.#model.addSample(sample));
-    on('reset', () => this.start());
-    this.#source = source;
-  }
-
-  #watch() {
-    if (this.#live && Date.now() - this.#heardAt > SILENT_MS) {
-      this.#lost();
-      this.start();
-    }
-  }
-
-  #heard() {
-    this.#heardAt = Date.now();
-    this.#live = true;
-    this.#onLink(true, this.#heardAt);
-  }
-
-  #lost() {
-    this.#live = false;
-    this.#onLink(false, this.#heardAt);
-  }
-
-  #retry() {
-    this.#source?.close();
-    this.#lost();
-    clearTimeout(this.#again);
-    this.#again = setTimeout(() => this.start(), AGAIN_MS);
+  stop() {
+    this.#isStopped = true;
+    this.#round++;
   }
 }

@@ -1,60 +1,106 @@
 import { copyable } from './copy.js';
-import { byId, element } from './dom.js';
+import { byId, element, update } from './dom.js';
 import { count, lag, phaseOf, set } from './format.js';
 import { text } from './language.js';
-import { mayElect, ORDERS, STATES } from './model.js';
+import { conditionOf, CONDITIONS, keyOf, lacksMaster } from './model.js';
 
 const SPARE_ROWS = 6;
+
+/** Browsers limit how often a page may change its address. */
+const ADDRESS_DELAY_MS = 300;
+
+/** A name that shares more than this with another is shortened in front of the difference. */
+const SHARED_LENGTH = 8;
+
 const FILTERS = [
   { id: '', label: 'groups.all', shows: () => true },
-  { id: 'no-master', label: 'groups.without-master', tone: 'bad', shows: (group) => ['none', 'dead', 'fresh'].includes(group.state) },
-  { id: 'unwell', label: 'groups.unwell', tone: 'warn', shows: (group) => !mayElect(group) && !['ok', 'unknown'].includes(group.state) },
+  { id: 'no-master', label: 'groups.without-master', tone: 'bad', shows: lacksMaster },
+  { id: 'unwell', label: 'groups.unwell', tone: 'warn', shows: (group) => !lacksMaster(group) && !['ok', 'unknown'].includes(group.condition) },
 ];
 
+const OBSTACLES = { FIRST_ELECTION_WAITS: 'obstacle.first', FAILOVER_PAUSED: 'obstacle.paused', ELECTION_WAITS: 'obstacle.waits', NO_MASTER: 'obstacle.ineligible' };
+
+const RANKS = new Map(Object.values(CONDITIONS).map((condition, rank) => [condition, rank]));
+
+const byLag = (a, b) => (b.lagMs ?? 0) - (a.lagMs ?? 0) || (b.lagBytes ?? 0) - (a.lagBytes ?? 0) || (b.lagUnknown ?? 0) - (a.lagUnknown ?? 0);
+
+const furthestOf = (group) => group.replicas.toSorted(byLag)[0] ?? {};
+
+/** Orders of the list. Equal groups stay in the order of their names. */
+const ORDERS = {
+  state: (a, b) => RANKS.get(conditionOf(a)) - RANKS.get(conditionOf(b)),
+  group: () => 0,
+  epoch: (a, b) => b.masterEpoch - a.masterEpoch,
+  'set-epoch': (a, b) => b.syncStateSetEpoch - a.syncStateSetEpoch,
+  lag: (a, b) => byLag(furthestOf(a), furthestOf(b)),
+};
+
+/** Chinese keyboards type full-width digits, colons and full stops. */
+const normalized = (words) => words.normalize('NFKC').replaceAll('。', '.').toLowerCase();
+
+function matches(group, words) {
+  if (words.length === 0) return true;
+  group.words ??= normalized([group.group, group.cluster, ...group.replicas.map(({ address }) => address)].join(' '));
+  return words.every((word) => group.words.includes(word) || group.risks?.some(({ code }) => word === `risk:${code.toLowerCase()}`));
+}
+
+function sharedLength(name, other = '') {
+  let length = 0;
+  while (length < name.length && name[length] === other[length]) length++;
+  return length;
+}
+
 function chip(replica, group) {
-  const classes = ['chip', group.syncStateSet.includes(replica.id) ? 'in' : 'out'];
-  if (replica.id === group.master) classes.push('master');
-  if (replica.alive === false) classes.push('dead');
-  if (replica.drained) classes.push('drained');
+  const isMaster = replica.id === group.master;
+  const inSet = group.syncStateSet.includes(replica.id);
+  const classes = ['chip', inSet ? 'in' : 'out', isMaster && 'master', replica.alive === false && 'dead', replica.alive === null && 'unknown', replica.drained && 'drained'];
   const says = [
-    replica.id === group.master ? text('replica.master') : text('replica.slave'),
-    group.syncStateSet.includes(replica.id) ? text('replica.in-set') : text('replica.not-in-set'),
-    replica.alive === false ? text('replica.not-alive') : '',
-    replica.drained ? text('replica.drained') : '',
-    lag(replica) === '–' ? text('replica.lag-unknown') : lag(replica) ? text('replica.behind', { lag: lag(replica) }) : '',
+    text(isMaster ? 'replica.master' : 'replica.slave'),
+    text(inSet ? 'replica.in-set' : 'replica.not-in-set'),
+    !replica.alive && text(replica.alive === null ? 'replica.unknown' : 'replica.not-alive'),
+    replica.drained && text('replica.drained'),
+    lag(replica) === '–' ? text('replica.lag-unknown') : lag(replica) && text('replica.behind', { lag: lag(replica) }),
   ].filter(Boolean).join(', ');
-  return element('span', { class: classes.join(' '), title: `${replica.id}, ${replica.address}: ${says}` }, `${replica.id}`);
+  return element('span', { class: classes.filter(Boolean).join(' '), title: `${replica.id}, ${replica.address}: ${says}` }, replica.id);
 }
 
-/** Why a group has no live master, in a few words. Its page has the full reason. */
-function obstacleOf(group) {
-  if (group.state === 'fresh') return text('obstacle.first');
-  if (group.problem?.code === 'FAILOVER_PAUSED') return text('obstacle.paused');
-  if (group.problem?.code === 'ELECTION_WAITS') return text('obstacle.waits');
-  const members = group.replicas.filter((replica) => group.syncStateSet.includes(replica.id));
-  return members.length > 0 && members.every((replica) => replica.alive === false) ? text('obstacle.down') : text('obstacle.ineligible');
+/** @param shared how many characters at its beginning another name has too */
+function nameOf({ group: name, cluster, phase }, shared) {
+  const context = shared - SHARED_LENGTH / 2;
+  const cut = shared <= SHARED_LENGTH ? 0 : context - (name.codePointAt(context - 1) > 0xffff ? 1 : 0);
+  return [
+    cut > 0 && element('span', { class: 'shared' }, name.slice(0, cut)), element('span', { class: 'own' }, name.slice(cut)),
+    element('small', { class: 'soft' }, ` ${cluster}`), phase && element('small', { class: 'warn' }, ` ${phaseOf(phase)}`),
+  ];
 }
 
-function masterCell(group) {
-  if (mayElect(group)) return element('span', { role: 'gridcell', class: STATES[group.state].tone }, obstacleOf(group));
-  const address = group.replicas.find((replica) => replica.id === group.master)?.address ?? '–';
-  return element('span', { role: 'gridcell', title: address, 'data-label': text('groups.master') }, `${group.master} · ${address}`);
+function masterOf(group) {
+  if (lacksMaster(group)) return element('div', { class: conditionOf(group).tone }, text(OBSTACLES[group.problem?.code] ?? 'state.none'));
+  const master = `${group.master} · ${group.replicas.find(({ id }) => id === group.master)?.address}`;
+  return group.state === 'unknown'
+    ? element('div', { class: 'soft', title: master }, group.master ? text('groups.recorded', { master }) : '–')
+    : element('div', { title: master, 'data-label': text('groups.master') }, master);
 }
 
-function fill(row, group) {
-  const { label, tone } = STATES[group.state];
-  row.dataset.key = group.key;
-  row.dataset.state = group.state;
-  row.replaceChildren(
-    element('span', { role: 'gridcell', class: `state ${tone}` }, text(label)),
-    element('span', { role: 'gridcell', title: `${group.cluster} / ${group.name}` }, group.name, ' ', element('small', { class: 'soft' }, group.cluster),
-      ...(group.phase ? [' ', element('small', { class: 'warn' }, phaseOf(group.phase))] : [])),
-    masterCell(group),
-    element('span', { role: 'gridcell', class: 'number', 'data-label': text('groups.epoch') }, `${group.masterEpoch}`),
-    element('span', { role: 'gridcell', class: 'chips', 'aria-label': `SyncStateSet ${set(group.syncStateSet)}` },
-      ...group.replicas.map((replica) => chip(replica, group))),
-    element('span', { role: 'gridcell', class: 'number' }, `${group.syncStateSetEpoch}`),
-    element('span', { role: 'gridcell', class: 'number', 'data-label': text('groups.lag') }, group.furthest ? lag(group.furthest) || '0' : ''));
+/** The first replica that the search has found, if the row does not show its address anyway. */
+function matchOf(group, words) {
+  const found = group.replicas.filter(({ address }) => words.some((word) => normalized(address).includes(word)));
+  const isShown = !lacksMaster(group) && found.some(({ id }) => id === group.master);
+  return found.length > 0 && !isShown && element('div', { class: 'match' }, element('mark', {}, text('groups.match', found[0])));
+}
+
+function cellsOf(group, shared, words) {
+  const cell = (attributes, ...content) => element('span', { role: 'gridcell', ...attributes }, content);
+  const { label, tone } = conditionOf(group);
+  return [
+    cell({ class: `state ${tone}` }, text(label)),
+    cell({ class: 'name', title: `${group.cluster} / ${group.group}` }, nameOf(group, shared)),
+    cell({ class: 'addresses' }, masterOf(group), matchOf(group, words)),
+    cell({ class: 'number', 'data-label': text('groups.epoch') }, group.masterEpoch),
+    cell({ class: 'chips', 'aria-label': `SyncStateSet ${set(group.syncStateSet)}` }, group.replicas.map((replica) => chip(replica, group))),
+    cell({ class: 'number' }, group.syncStateSetEpoch),
+    cell({ class: 'number', 'data-label': text('groups.lag') }, lag(furthestOf(group)) || '0'),
+  ];
 }
 
 /** The list: only the rows that can be seen are elements, so ten thousand groups cost as much as twenty. */
@@ -70,15 +116,17 @@ export class Groups {
   #order = 'state';
   #reversed = false;
   #heads = [...document.querySelectorAll('[data-order]')];
-  #buttons = [];
+  #words = [];
+  /** The groups that match, in the order of their names, and in the chosen order. */
+  #found = [];
   #shown = [];
-  #rows = new Map();
   #selected = null;
   #fresh = new Set();
   #due = 0;
+  #typing = 0;
 
   /**
-   * @param open shows the group with a key
+   * @param open shows a group
    * @param onQuery runs when another part of the list is asked for
    */
   constructor(model, open, onQuery) {
@@ -87,11 +135,14 @@ export class Groups {
     this.#onQuery = onQuery;
     this.#scroller.addEventListener('scroll', () => this.#paintSoon(), { passive: true });
     new ResizeObserver(() => this.#paintSoon()).observe(this.#scroller);
-    this.#search.addEventListener('input', () => this.refresh());
-    // Not with each letter: browsers take their time to change an address.
+    this.#search.addEventListener('input', () => {
+      this.refresh();
+      clearTimeout(this.#typing);
+      this.#typing = setTimeout(this.#onQuery, ADDRESS_DELAY_MS);
+    });
     this.#search.addEventListener('change', this.#onQuery);
     this.#search.addEventListener('keydown', (event) => {
-      if (event.key === 'ArrowDown' || event.key === 'Enter') {
+      if (!event.isComposing && ['ArrowDown', 'Enter'].includes(event.key)) {
         event.preventDefault();
         this.#grid.focus();
         this.#select(this.#indexOfSelected() < 0 ? 0 : this.#indexOfSelected());
@@ -101,15 +152,11 @@ export class Groups {
     this.#grid.addEventListener('keydown', (event) => this.#onKey(event));
     this.#canvas.addEventListener('click', (event) => {
       const row = event.target.closest('.row');
-      if (row) {
-        this.#selected = row.dataset.key;
-        this.#open(row.dataset.key);
-        this.#paintSoon();
-      }
+      if (!row) return;
+      this.#selected = row.dataset.key;
+      this.#openSelected();
     });
-    this.#buttons = FILTERS.map((filter) => element('button', { type: 'button', onclick: () => this.#choose(filter) }));
     this.#heads.forEach((head) => head.addEventListener('click', () => this.#sort(head.dataset.order)));
-    byId('filters').replaceChildren(...this.#buttons);
   }
 
   /** The address of the list as it is searched now. */
@@ -128,7 +175,6 @@ export class Groups {
     const order = query.get('order') ?? 'state';
     this.#reversed = order.startsWith('-');
     this.#order = Object.keys(ORDERS).find((known) => known === order.replace('-', '')) ?? 'state';
-    this.refresh();
   }
 
   focusSearch() {
@@ -140,48 +186,29 @@ export class Groups {
     this.#grid.focus();
   }
 
-  /** Marks what changed, for a moment. */
-  refreshAfter(changed) {
-    changed.forEach((key) => this.#fresh.add(key));
-    this.refresh();
-  }
-
-  /** Draws all rows anew, for another language. */
-  redraw() {
-    this.#rows.forEach(({ row }) => row.remove());
-    this.#rows.clear();
-    delete byId('nothing').dataset.isNew;
-    this.refresh();
-  }
-
-  /** Looks anew which groups are to be shown. */
-  refresh() {
-    const words = this.#search.value.toLowerCase().split(/\s+/).filter(Boolean);
-    const counts = FILTERS.map(() => 0);
-    this.#shown = [];
-    for (const group of this.#model.groups.values()) {
-      FILTERS.forEach((filter, i) => { counts[i] += filter.shows(group) ? 1 : 0; });
-      if (this.#filter.shows(group) && words.every((word) => group.words.includes(word))) this.#shown.push(group);
-    }
-    this.#putInOrder();
-    FILTERS.forEach((filter, i) => {
-      this.#buttons[i].textContent = `${text(filter.label)} ${count(counts[i])}`;
-      this.#buttons[i].setAttribute('aria-pressed', `${filter === this.#filter}`);
-      this.#buttons[i].className = counts[i] > 0 ? filter.tone ?? '' : '';
-    });
-    byId('count').textContent = this.#shown.length === this.#model.groups.size ? '' : text('groups.found', { n: count(this.#shown.length) });
-    this.#showNothing();
-    this.#grid.setAttribute('aria-rowcount', `${this.#shown.length + 1}`);
-    this.#paintSoon();
-  }
-
-  #putInOrder() {
-    this.#shown.sort(ORDERS[this.#order]);
+  /** Selects the groups to show, and highlights those that have changed. */
+  refresh(changed = []) {
+    if (!this.#model.source) return;
+    changed.forEach((group) => this.#fresh.add(keyOf(group)));
+    const all = [...this.#model.groups.values()];
+    this.#words = normalized(this.#search.value).split(/\s+/).filter(Boolean);
+    this.#found = all.filter((group) => this.#filter.shows(group) && matches(group, this.#words));
+    this.#shown = this.#found.toSorted(ORDERS[this.#order]);
     if (this.#reversed) this.#shown.reverse();
     this.#heads.forEach((head) => {
       const sorts = head.dataset.order === this.#order;
       head.parentElement.setAttribute('aria-sort', sorts ? (this.#reversed ? 'descending' : 'ascending') : 'none');
     });
+    update(byId('filters'), FILTERS.map((filter) => this.#filterButton(filter, all.filter(filter.shows).length)));
+    update(byId('count'), this.#shown.length < all.length && text('groups.found', { n: count(this.#shown.length) }));
+    update(byId('nothing'), this.#shown.length === 0 && this.#whyEmpty());
+    this.#grid.setAttribute('aria-rowcount', `${this.#shown.length + 1}`);
+    this.#paint();
+  }
+
+  #filterButton(filter, n) {
+    const attributes = { type: 'button', class: `filter ${(n > 0 && filter.tone) || ''}`, 'aria-pressed': `${filter === this.#filter}` };
+    return element('button', { ...attributes, onclick: () => this.#choose(filter) }, `${text(filter.label)} ${n > 0 || this.#model.isLive ? count(n) : '–'}`);
   }
 
   /** By another column, or the other way round. */
@@ -193,21 +220,10 @@ export class Groups {
     this.#onQuery();
   }
 
-  /** Says why the list is empty, and how a first broker joins. */
-  #showNothing() {
-    const nothing = byId('nothing');
-    const isNew = this.#model.groups.size === 0;
-    if (nothing.hidden === this.#shown.length > 0 && nothing.dataset.isNew === `${isNew}`) return;
-    nothing.hidden = this.#shown.length > 0;
-    nothing.dataset.isNew = `${isNew}`;
-    const addresses = this.#model.nodes?.nodes.map((node) => node.address).join(';');
-    nothing.replaceChildren(...(isNew
-      ? [
-        element('p', {}, text('groups.none')),
-        element('p', {}, text('groups.join')),
-        copyable(`enableControllerMode = true\ncontrollerAddr = ${addresses}`, 'broker-conf'),
-      ]
-      : [element('p', {}, text('groups.none-such'))]));
+  #whyEmpty() {
+    if (this.#model.groups.size > 0) return element('p', {}, text('groups.none-such'));
+    const addresses = this.#model.controllers.map(({ address }) => address).join(';');
+    return [element('p', {}, text('groups.none')), element('p', {}, text('groups.join')), copyable(`enableControllerMode = true\ncontrollerAddr = ${addresses}`)];
   }
 
   #choose(filter) {
@@ -231,17 +247,18 @@ export class Groups {
 
   /** One that was selected before, and that the filters leave out now, is not what anybody means. */
   #openSelected() {
-    if (this.#indexOfSelected() >= 0) this.#open(this.#selected);
+    const group = this.#shown[this.#indexOfSelected()];
+    if (group) this.#open(group);
   }
 
   #indexOfSelected() {
-    return this.#shown.findIndex((group) => group.key === this.#selected);
+    return this.#shown.findIndex((group) => keyOf(group) === this.#selected);
   }
 
   #select(index) {
     if (this.#shown.length === 0) return;
     const chosen = Math.min(Math.max(index, 0), this.#shown.length - 1);
-    this.#selected = this.#shown[chosen].key;
+    this.#selected = keyOf(this.#shown[chosen]);
     const height = this.#rowHeight();
     const top = chosen * height;
     if (top < this.#scroller.scrollTop) this.#scroller.scrollTop = top;
@@ -256,46 +273,31 @@ export class Groups {
   }
 
   #paintSoon() {
-    if (this.#due === 0) this.#due = requestAnimationFrame(() => this.#paint());
+    this.#due ||= requestAnimationFrame(() => {
+      this.#due = 0;
+      this.#paint();
+    });
   }
 
   #paint() {
-    this.#due = 0;
     const height = this.#rowHeight();
     this.#canvas.style.height = `${this.#shown.length * height}px`;
     const first = Math.max(0, Math.floor(this.#scroller.scrollTop / height) - SPARE_ROWS);
-    const last = Math.min(this.#shown.length, Math.ceil((this.#scroller.scrollTop + this.#scroller.clientHeight) / height) + SPARE_ROWS);
-    const painted = new Map();
-    for (let i = first; i < last; i++) {
-      painted.set(this.#shown[i].key, this.#paintRow(this.#shown[i], i, height));
-    }
-    this.#rows.forEach(({ row }, key) => { if (!painted.has(key)) row.remove(); });
-    this.#rows = painted;
+    const last = Math.ceil((this.#scroller.scrollTop + this.#scroller.clientHeight) / height) + SPARE_ROWS;
+    update(this.#canvas, this.#shown.slice(first, last).map((group, i) => this.#row(group, first + i, height)));
     this.#fresh.clear();
-    const selected = painted.get(this.#selected);
-    if (selected) {
-      this.#grid.setAttribute('aria-activedescendant', selected.row.id);
-    } else {
-      this.#grid.removeAttribute('aria-activedescendant');
-    }
+    this.#grid.setAttribute('aria-activedescendant', this.#canvas.querySelector('[aria-selected=true]')?.id ?? '');
   }
 
-  #paintRow(group, index, height) {
-    const known = this.#rows.get(group.key);
-    const row = known?.row ?? element('div', { class: 'row', role: 'row' });
-    if (!known) {
-      row.addEventListener('animationend', () => row.classList.remove('fresh'));
-      this.#canvas.append(row);
-    }
-    if (known?.group !== group) fill(row, group);
-    if (this.#fresh.has(group.key)) {
-      row.classList.remove('fresh');
-      requestAnimationFrame(() => row.classList.add('fresh'));
-    }
-    row.id = `row-${index}`;
+  #row(group, index, height) {
+    const key = keyOf(group);
+    const position = this.#found.indexOf(group);
+    const shared = Math.max(...[-1, 1].map((step) => sharedLength(group.group, this.#found[position + step]?.group)));
+    const row = element('div', {
+      class: `row ${this.#fresh.has(key) ? 'fresh' : ''}`, role: 'row', id: `row-${index}`, 'data-key': key,
+      'aria-rowindex': index + 2, 'aria-selected': `${key === this.#selected}`,
+    }, cellsOf(this.#model.current(group), shared, this.#words));
     row.style.transform = `translateY(${index * height}px)`;
-    row.setAttribute('aria-rowindex', `${index + 2}`);
-    row.setAttribute('aria-selected', `${group.key === this.#selected}`);
-    return { row, group };
+    return row;
   }
 }

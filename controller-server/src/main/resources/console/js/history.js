@@ -1,28 +1,30 @@
 import { element } from './dom.js';
 import { set, time } from './format.js';
-import { causeOf, text } from './language.js';
+import { text } from './language.js';
+import { causeOf } from './timeline.js';
 
 const MAX_PERIODS = 14;
-const ROLES = { master: 'replica.master', in: 'replica.in-set', out: 'replica.not-in-set', dead: 'history.down' };
+const ROLES = { master: 'replica.master', in: 'replica.in-set', out: 'replica.not-in-set', dead: 'history.down', unknown: 'state.unknown' };
 
 /** Events that tell who was master, and who was in the SyncStateSet. */
 const TELLING = ['master_changed', 'sync_state_set_changed'];
 
 /** The times in which nothing changed in a group, the oldest first: the last one is now. */
 function periodsOf(events, group) {
-  const telling = events.filter((event) => TELLING.includes(event.kind));
+  const telling = events.filter((event) => TELLING.includes(event.event));
   const periods = telling.slice(0, 1).map((first) => ({
-    from: null, master: first.masterBefore, set: first.setBefore, epoch: null, cause: '',
+    from: null, master: first.masterBefore, set: first.syncStateSetBefore, epoch: null, cause: '',
   }));
   for (const event of telling) {
-    periods.push({ from: event.at, master: event.master, set: event.set, epoch: event.masterEpoch, cause: causeOf(event) });
+    periods.push({ from: Date.parse(event.time) || null, master: event.master, set: event.syncStateSet, epoch: event.masterEpoch, cause: causeOf(event) });
   }
   if (periods.length === 0) {
     periods.push({ from: null, master: group.master, set: group.syncStateSet, epoch: group.masterEpoch, cause: '' });
   }
   // Past liveness is not recorded, so the replicas that are down now get a period of their own.
   const down = group.replicas.filter((replica) => replica.alive === false).map((replica) => replica.id);
-  if (down.length > 0) periods.push({ ...periods.at(-1), from: null, down });
+  const isUnknown = group.state === 'unknown';
+  if (down.length > 0 || isUnknown) periods.push({ ...periods.at(-1), from: null, down, isUnknown });
   return periods.filter((period) => period.master !== null || period.set.length > 0 || period.from !== null).slice(-MAX_PERIODS);
 }
 
@@ -33,6 +35,7 @@ function widthOf(period, next) {
 }
 
 function roleIn(period, id) {
+  if (period.isUnknown) return 'unknown';
   if (period.down?.includes(id)) return 'dead';
   if (period.master === id) return 'master';
   return period.set.includes(id) ? 'in' : 'out';
@@ -66,5 +69,5 @@ export function historyOf(events, group) {
   band.style.gridTemplateColumns = `auto ${periods.map((period, i) => `minmax(16px, ${widthOf(period, periods[i + 1])}fr)`).join(' ')}`;
   const legend = element('ul', { class: 'legend', 'aria-label': text('page.legend') },
     ...Object.entries(ROLES).map(([role, label]) => element('li', {}, element('span', { class: `role ${role}` }), text(label))));
-  return element('div', {}, element('h3', {}, text('history.title')), band, legend);
+  return element('div', { class: 'history' }, element('h3', {}, text('history.title')), band, legend);
 }

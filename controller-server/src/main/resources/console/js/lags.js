@@ -1,18 +1,10 @@
-import { element } from './dom.js';
+import { element, svg } from './dom.js';
 import { bytes, duration } from './format.js';
 import { text } from './language.js';
 
 const SHOWN_MS = 30 * 60_000;
 const WIDTH = 300;
 const HEIGHT = 26;
-const SVG = 'http://www.w3.org/2000/svg';
-
-export function svg(tag, properties, ...children) {
-  const made = document.createElementNS(SVG, tag);
-  Object.entries(properties).forEach(([name, value]) => made.setAttribute(name, value));
-  made.append(...children);
-  return made;
-}
 
 /** Steps from change to change, with a gap where the lag is not known. */
 function line(points, column, highest, now) {

@@ -1,5 +1,4 @@
 import { byId } from './dom.js';
-import { SAID } from './said.js';
 import { TEXTS } from './texts.js';
 
 const KEY = 'mqcontroller.language';
@@ -9,24 +8,14 @@ const ATTRIBUTES = ['title', 'placeholder', 'aria-label'];
 
 let language = 'en';
 
-/** The part of a table that is for the language of the page. */
-export const inLanguage = (table) => table[language];
+export const isChinese = () => language === 'zh';
 
-export const fill = (pattern, values) => pattern
-  .replace(/\{(\w+):(\w+)\/(\w+)\}/g, (hole, name, singular, plural) => (`${values[name]}` === '1' ? singular : plural))
-  .replace(/\{(\w+)\}/g, (hole, name) => values[name]);
-
-/** The text under a key, with what is to be put in. */
-export const text = (key, values = {}) => fill(TEXTS[key][language], values);
-
-/** What a controller said in English, in the language of the page if its code is known. */
-export function said(code, english, values = {}) {
-  const known = SAID[language];
-  return known && Object.hasOwn(known, code) ? fill(known[code], values) : english;
-}
-
-/** The cause of an event, in the language of the page. */
-export const causeOf = (event) => said(`CAUSE_${event.causeCode}`, event.cause, event);
+/** The text under a key, with its values filled in. */
+export const text = (key, values = {}) => TEXTS[key][language]
+  .replace(/\{(\w+)(?::(\w+)\/(\w+))?}/g, (hole, name, singular, plural) => {
+    if (!singular) return values[name];
+    return `${values[name]}` === '1' ? singular : plural;
+  });
 
 /** The first of the browser's languages that the page speaks. */
 function preferred() {

@@ -1,143 +1,78 @@
-import { addressOf } from './address.js';
-import { byId, element } from './dom.js';
+import { addressOf, groupLink } from './address.js';
+import { byId, element, update } from './dom.js';
+import { QUESTIONS, verdictOf } from './durability.js';
 import { count } from './format.js';
 import { text } from './language.js';
-import { hostOf } from './model.js';
-import { ifLost, machinesOf, zonesOf } from './places.js';
+import { obstaclesOf, said } from './translate.js';
 
-const PAUSE_MS = 250;
-const MAX_NAMED = 100;
+const NAMES = new Intl.Collator('en', { numeric: true });
+const COUNTS = { masters: 'machines.masters', replicas: 'machines.replicas', dead: 'machines.dead', drained: 'machines.drained' };
+const COUNT_TONES = { dead: 'bad', drained: 'warn' };
 
-function row(machine, actions, say) {
-  const number = (value, tone = '') => element('td', { class: `number ${value > 0 ? tone : ''}` }, value === null ? '–' : count(value));
-  return element('tr', {},
-    element('th', { scope: 'row' }, machine.host),
-    number(machine.masters, machine.drained > 0 ? 'warn' : ''),
-    number(machine.replicas),
-    number(machine.dead, 'bad'),
-    number(machine.drained, 'warn'),
-    element('td', {}, ...(actions.areOffered ? actions.forMachine(machine, say) : [])));
+const SUMMARIES = {
+  messages: { yes: 'places.keep-messages', no: 'places.lose-messages', unknown: 'places.messages-unknown' },
+  writes: { yes: 'places.keep-writes', no: 'places.lose-writes', unknown: 'places.writes-unknown' },
+};
+
+/** Identifies what the table shows. Its rows are many, and seldom change. */
+let shown = '';
+
+/** The worst answer that any group of a place has. */
+const worstOf = (counts, isLive) => (counts.no > 0 ? 'no' : counts.unknown > 0 || !isLive ? 'unknown' : 'yes');
+
+function answerOf(question, counts, groups, isLive) {
+  const sentence = (verdict, tone, n) => element('p', { class: tone }, text(SUMMARIES[question][verdict], { n: count(n) }));
+  const unknown = counts.unknown + (isLive ? 0 : counts.yes);
+  const more = counts.no + counts.unknown - groups.length;
+  return element('div', { 'data-question': question },
+    counts.no > 0 && sentence('no', 'bad', counts.no),
+    unknown > 0 && sentence('unknown', 'soft', unknown),
+    worstOf(counts, isLive) === 'yes' && sentence('yes', 'ok', counts.yes),
+    element('ul', {}, [...Map.groupBy(groups, obstaclesOf)].map(([why, alike]) => element('li', {},
+      element('small', { class: 'soft' }, why), element('div', { class: 'names' }, alike.map(groupLink))))),
+    more > 0 && text('places.more', { n: count(more) }));
 }
 
-/** A place of the map. Without it some groups may have no master: then it is red. */
-function place(kind, name, { dependents }, chosen, ...content) {
-  const depends = dependents > 0 ? text('places.dependents', { n: count(dependents) }) : text('places.none-depends');
-  return element('a', {
-    class: `place ${dependents > 0 ? 'needed' : ''}`, href: addressOf(kind, name), title: depends, 'aria-current': `${chosen}`,
-  }, ...content);
+/** The effect of a failure stands directly below its place, so that it is in view on any screen. */
+function consequencesOf(place, selected, isLive) {
+  return element('tr', { id: 'if-lost', 'data-key': 'if-lost' }, element('td', { colspan: 8 },
+    element('h3', {}, text('places.if', place)),
+    place.quorumLost && element('p', { class: 'bad' }, text('places.quorum')),
+    Object.keys(QUESTIONS).map((question) => answerOf(question, place[question], selected[question], isLive)),
+    place.drained > 0 && selected.drain?.stay.map((one) => element('p', { class: 'warn' }, text('places.stays', { ...one, why: said('CONSOLE', one.why) })))));
 }
 
-function tile(machine, chosen) {
-  return place('machine', machine.host, machine, chosen,
-    element('b', { class: machine.dead === machine.replicas ? 'dead' : '' }, machine.host),
-    element('small', {}, text('places.holds', { masters: count(machine.masters), replicas: count(machine.replicas) })));
+function rowOf(kind, place, isChosen, { isLive }, actions) {
+  const cell = (label, attributes, content) => element('td', { 'data-label': text(label), ...attributes }, content);
+  const number = ([name, label]) => {
+    const n = name === 'dead' && !isLive ? null : place[name];
+    return cell(label, { class: `number ${(n > 0 && COUNT_TONES[name]) || ''}`, 'data-count': name }, n === null ? '–' : count(n));
+  };
+  return element('tr', { class: kind, 'data-key': `${kind} ${place.name}` },
+    element('th', { scope: 'row' }, element('a', { href: isChosen ? addressOf('machines') : addressOf(kind, place.name), 'aria-expanded': `${isChosen}` },
+      kind === 'zone' ? text('machines.zone', place) : place.name)),
+    Object.entries(COUNTS).map(number),
+    Object.entries(QUESTIONS).map(([question, label]) => cell(label, { class: 'answer' }, verdictOf(worstOf(place[question], isLive)))),
+    element('td', { class: 'action' }, kind === 'machine' && actions.forMachine(place)));
 }
 
-function names(groups) {
-  const links = groups.slice(0, MAX_NAMED).map((group) => element('li', {},
-    element('a', { href: addressOf('group', group.cluster, group.name) }, group.name)));
-  const more = groups.length - links.length;
-  return element('ul', { class: 'names' }, ...links, more > 0 ? element('li', {}, text('places.more', { n: count(more) })) : null);
-}
+/** Shows the zones and their machines, and the effect of a failure of the one that the address names. */
+export function showMachines(model, actions, chosenKind, chosenName) {
+  const { data, error } = model.details ?? {};
+  const { machines = [], zones = [], selected = null } = data ?? {};
+  const wanted = JSON.stringify([machines, zones, selected, error, chosenKind, chosenName, model.isOld, model.source, model.session, document.documentElement.lang, !data]);
+  if (wanted === shown) return;
+  shown = wanted;
 
-function consequences(name, { stopped, alone, moved }) {
-  return [
-    element('h4', {}, text('places.if', { name })),
-    stopped.length === 0 ? element('p', { class: 'ok' }, text('places.all-go-on')) : element('p', { class: 'bad' }, text('places.stopped', { n: count(stopped.length) })),
-    stopped.length === 0 ? null : names(stopped),
-    moved === 0 ? null : element('p', {}, text('places.moved', { n: count(moved) })),
-    alone.length === 0 ? null : element('p', { class: 'warn' }, text('places.alone', { n: count(alone.length) })),
-    alone.length === 0 ? null : names(alone),
-  ].filter(Boolean);
-}
-
-/** The map of zones and machines, what would follow if one died, and what may be done with each. */
-export class Machines {
-  #model;
-  #actions;
-  #dialog = byId('machines');
-  #map = byId('map');
-  #rows = byId('machine-rows');
-  #said = byId('machines-said');
-  #chosen = { kind: 'machines', name: '' };
-  #due = 0;
-
-  /** @param leave goes back to the list, which closes it */
-  constructor(model, actions, leave) {
-    this.#model = model;
-    this.#actions = actions;
-    byId('close-machines').addEventListener('click', leave);
-    // The Escape key closes it without asking.
-    this.#dialog.addEventListener('cancel', (event) => {
-      event.preventDefault();
-      leave();
-    });
-  }
-
-  close() {
-    this.#dialog.close();
-  }
-
-  /** @param kind of what may die: a `machine`, a `zone`, or nothing yet */
-  open(kind, name = '') {
-    const isNew = kind !== this.#chosen.kind || name !== this.#chosen.name;
-    this.#chosen = { kind, name };
-    if (!this.#dialog.open) {
-      this.#said.textContent = '';
-      this.#show();
-      this.#dialog.showModal();
-      return;
-    }
-    this.#show();
-    if (isNew) byId('if-lost').scrollIntoView({ block: 'nearest' });
-  }
-
-  /** Shows what is different, a few times a second at most. */
-  refresh() {
-    if (!this.#dialog.open || this.#due !== 0) return;
-    this.#due = setTimeout(() => {
-      this.#due = 0;
-      if (this.#dialog.open) this.#show();
-    }, PAUSE_MS);
-  }
-
-  #show() {
-    const focused = document.activeElement;
-    const inRow = this.#rows.contains(focused) ? focused.closest('tr').firstChild.textContent : null;
-    const onMap = this.#map.contains(focused) ? focused.getAttribute('href') : null;
-    const machines = machinesOf(this.#model.groups);
-    this.#showMap(machines);
-    this.#rows.replaceChildren(...[...machines.values()].map((machine) => row(machine, this.#actions, (told) => this.#say(told))));
-    byId('no-machines').hidden = machines.size > 0;
-    if (inRow !== null) {
-      [...this.#rows.children].find((line) => line.firstChild.textContent === inRow)?.querySelector('button')?.focus();
-    }
-    if (onMap !== null) {
-      [...this.#map.querySelectorAll('a')].find((link) => link.getAttribute('href') === onMap)?.focus();
-    }
-  }
-
-  #showMap(machines) {
-    const { kind, name } = this.#chosen;
-    const zones = zonesOf(this.#model.groups, machines);
-    this.#map.replaceChildren(...zones.map((zone) => element('section', {},
-      zone.name === '' ? null : place('zone', zone.name, zone, kind === 'zone' && zone.name === name, element('b', {}, zone.name)),
-      element('div', { class: 'tiles' }, ...zone.machines.map((machine) => tile(machine, kind === 'machine' && machine.host === name))))));
-    const isLost = kind === 'machine'
-      ? (replica) => hostOf(replica) === name
-      : (replica) => machines.get(hostOf(replica)).zone === name;
-    const known = kind === 'machine' ? machines.has(name) : zones.some((zone) => zone.name === name);
-    const unsure = this.#model.nodes.knowsBrokers ? [] : [element('p', { class: 'warn' }, text('places.unsure'))];
-    if (this.#model.problems.pause || [...this.#model.groups.values()].some((group) => group.pause)) {
-      unsure.push(element('p', { class: 'warn' }, text('places.paused')));
-    }
-    byId('if-lost').replaceChildren(...unsure, ...(kind === 'machines'
-      ? [element('p', { class: 'soft' }, machines.size > 0 ? text('places.choose') : '')]
-      : known ? consequences(name, ifLost(this.#model.groups, isLost)) : [element('p', {}, text('places.nobody', { name }))]));
-  }
-
-  #say(told) {
-    this.#said.textContent = told;
-    this.#show();
-  }
+  const rowsOf = (kind, place) => {
+    const isChosen = kind === chosenKind && place.name === chosenName;
+    return [rowOf(kind, place, isChosen, model, actions), isChosen && selected?.name === chosenName && consequencesOf(place, selected, model.isLive)];
+  };
+  const byZone = Map.groupBy(machines.toSorted((a, b) => NAMES.compare(a.name, b.name)), (machine) => machine.zone);
+  const inZone = (name) => (byZone.get(name) ?? []).map((machine) => rowsOf('machine', machine));
+  const place = byId('if-lost')?.previousElementSibling;
+  update(byId('machine-rows'), inZone(''), zones.map((zone) => [rowsOf('zone', zone), inZone(zone.name)]));
+  const isAbsent = data && chosenName && !(chosenKind === 'zone' ? zones : machines).some(({ name }) => name === chosenName);
+  update(byId('machines-hint'), error ? said('CONSOLE', error) : text(isAbsent ? 'places.nobody' : 'places.choose', { name: chosenName }));
+  if (byId('if-lost')?.previousElementSibling !== place) byId('if-lost')?.scrollIntoView({ block: 'nearest' });
 }

@@ -1,134 +1,133 @@
 import { Actions } from './actions.js';
 import { addressOf, followAddress, go, replaceAddress, viewAt } from './address.js';
-import { whenUnauthenticated } from './api.js';
 import { Charts } from './charts.js';
-import { Detail } from './detail.js';
-import { byId } from './dom.js';
+import { showDetail } from './detail.js';
+import { byId, update } from './dom.js';
 import { Feed } from './feed.js';
-import { count } from './format.js';
 import { Groups } from './groups.js';
 import { showHeadline } from './headline.js';
 import { followLanguage, text } from './language.js';
-import { showLink, showLinkAgain } from './link.js';
-import { Machines } from './machines.js';
-import { lacksMaster, Model } from './model.js';
+import { showMachines } from './machines.js';
+import { Model } from './model.js';
 import { showNodes } from './nodes.js';
 import { Session } from './session.js';
 import { followTheme } from './theme.js';
-import { Timeline } from './timeline.js';
+import { showEvents } from './timeline.js';
+
+const WATCH_MS = 500;
+const PAGES = { groups: 'overview', group: 'detail', machines: 'machines', machine: 'machines', zone: 'machines' };
 
 const model = new Model();
-const session = new Session(model, () => {
-  detail.show();
-  machines.refresh();
-}, () => feed.start());
-const feed = new Feed(model, showLink, session);
-const actions = new Actions(session, model);
-const toList = () => go(groups.address);
-const toGroup = (key) => go(addressOf('group', ...key.split('\n').reverse()));
-const detail = new Detail(model, actions, toList);
-const machines = new Machines(model, actions, toList);
-const groups = new Groups(model, toGroup, () => {
-  if (viewAt(window.location.hash)?.view === 'groups') replaceAddress(groups.address);
+const feed = new Feed(model, show, (response) => session.require(response));
+const session = new Session(model, feed);
+const actions = new Actions(model, session, feed);
+const groups = new Groups(model, ({ cluster, group }) => go(addressOf('group', cluster, group)), () => {
+  if (at.view === 'groups') replaceAddress(groups.address);
 });
-const timeline = new Timeline(byId('events'), model, { namesGroups: true });
 const charts = new Charts();
+const toList = () => go(groups.address);
 
-/** Also a tab that nobody looks at says that something is wrong. */
-function showTitle() {
-  let without = 0;
-  model.groups.forEach((group) => { without += lacksMaster(group) ? 1 : 0; });
-  const trouble = without > 0 ? `${text('page.without-master', { n: count(without) })} · ` : '';
-  const { view, names } = viewAt(window.location.hash) ?? {};
-  const where = view === 'group' ? `${names[1]} · ` : '';
-  document.title = `${trouble}${where}${model.nodes.cluster} · mqcontroller`;
+let at = { view: 'groups', names: [] };
+let opener = null;
+let wasOld = true;
+
+/** @param changed the parts of the state that have changed; `whole` stands for all */
+function show(changed = {}) {
+  if (session.isClosed) return;
+  const all = changed.whole || wasOld !== model.isOld;
+  wasOld = model.isOld;
+  showHeadline(model, at);
+  if (!model.source) return;
+  session.show();
+  actions.showNotice();
+  if (at.view === 'groups') {
+    showNodes(model);
+    update(byId('pause-all'), actions.forCluster());
+    if (all || changed.groups || changed.removed) groups.refresh(all ? [] : changed.groups);
+    if (all || changed.events) showEvents(byId('events'), [...model.events.values()], true);
+    if (all || changed.samples) charts.update(model.samples, model.isOld);
+  } else if (at.view === 'group') {
+    showDetail(model, actions, ...at.names);
+  } else {
+    showMachines(model, actions, at.view, at.names[0]);
+  }
 }
 
-/** Searches the list as the address says; not each time that all is loaded anew, for somebody may be typing. */
-function search() {
-  const at = viewAt(window.location.hash);
-  if (model.nodes && at?.view === 'groups') groups.ask(at.query);
+function detailsPathOf({ view, names }) {
+  if (view === 'groups') return '';
+  if (view === 'group') return `group?${new URLSearchParams({ cluster: names[0], group: names[1] })}`;
+  return view === 'machines' ? 'places' : `places?${new URLSearchParams({ [view]: names[0] })}`;
 }
 
-/** Shows what the address names, once there is something to show. */
-function showView() {
-  if (!model.nodes) return;
-  const at = viewAt(window.location.hash);
-  const lost = byId('lost');
-  lost.hidden = at !== null;
-  lost.firstElementChild.textContent = at === null ? text('page.unknown', { address: window.location.hash }) : '';
-  const onMap = ['machines', 'machine', 'zone'].includes(at?.view);
-  if (!onMap) machines.close();
-  if (at?.view !== 'group') detail.close();
-  if (onMap) machines.open(at.view, at.names[0]);
-  if (at?.view === 'group') detail.open(at.names.reverse().join('\n'));
-  showHeadline(model, detail.key);
-  showTitle();
+/** Opens the view that the address names. */
+function navigate() {
+  if (session.isClosed) return;
+  const wanted = viewAt(window.location.hash);
+  byId('lost').hidden = wanted !== null;
+  update(byId('lost').firstElementChild, text('page.unknown', { address: window.location.hash }));
+  const [left, focused] = [PAGES[at.view], document.activeElement];
+  at = wanted ?? { view: 'groups', names: [] };
+  const page = PAGES[at.view];
+  Object.values(PAGES).forEach((id) => { byId(id).hidden = id !== page; });
+  if (page !== 'machines' || left !== page) model.details = null;
+  model.detailsPath = detailsPathOf(at);
+  if (at.query) groups.ask(at.query);
+  actions.dismissNotice();
+  if (model.source) show({ whole: true });
+  if (page !== left) {
+    if (left === 'overview') opener = focused;
+    const back = opener?.checkVisibility() && opener !== document.body ? opener : byId('grid');
+    (page === 'overview' ? back : byId(page).querySelector('.back')).focus();
+  }
+  feed.poll();
 }
 
 function focusSearch() {
-  if (detail.isOpen) toList();
+  toList();
   groups.focusSearch();
 }
 
-function showAll() {
-  showNodes(model.nodes);
-  groups.redraw();
-  timeline.load(model.history);
-  charts.draw(model.samples);
-  detail.show();
-  machines.refresh();
-  showView();
-}
-
-model.addEventListener('loaded', showAll);
-model.addEventListener('loaded', search, { once: true });
-model.addEventListener('groups', (event) => {
-  showTitle();
-  showHeadline(model, detail.key);
-  groups.refreshAfter(event.detail);
-  detail.refreshAfter(event.detail);
-  machines.refresh();
-});
-model.addEventListener('problems', () => showHeadline(model, detail.key));
-model.addEventListener('nodes', () => {
-  showNodes(model.nodes);
-  showHeadline(model, detail.key);
-  detail.show();
-});
-model.addEventListener('history', (event) => timeline.add(event.detail));
-model.addEventListener('groups', (event) => timeline.rename(model.history, event.detail));
-model.addEventListener('amended', (event) => timeline.amend(event.detail));
-model.addEventListener('samples', () => charts.update());
-
 byId('show-machines').addEventListener('click', () => go(addressOf('machines')));
+document.querySelectorAll('.back').forEach((back) => back.addEventListener('click', toList));
 document.querySelector('.skip').addEventListener('click', (event) => {
-  event.preventDefault(); // its fragment is no address of a view
+  event.preventDefault(); // Its fragment is not the address of a view.
   focusSearch();
 });
 document.addEventListener('keydown', (event) => {
-  if (document.querySelector('dialog[open]')) return;
+  if (session.isClosed || document.querySelector('dialog[open]')) return;
   const types = event.target.matches('input, select, textarea');
   if (event.key === '/' && !types && !event.ctrlKey && !event.metaKey && !event.altKey) {
     event.preventDefault();
     focusSearch();
-  } else if (event.key === 'Escape' && detail.isOpen) {
+  } else if (event.key === 'Escape' && at.view !== 'groups') {
     toList();
   } else if (event.key === 'Escape' && types) {
     groups.focus();
   }
 });
 
+// A request can hang, and a browser slows or freezes a hidden tab, so the data also ages without a poll.
+setInterval(() => wasOld !== model.isOld && show(), WATCH_MS);
+document.addEventListener('freeze', () => {
+  model.hasFailed = true;
+  show();
+});
+document.addEventListener('visibilitychange', () => {
+  if (document.hidden) return;
+  session.resume();
+  if (model.source) show();
+  feed.poll();
+});
+
 followLanguage(() => {
-  showLinkAgain();
-  session.redraw();
-  if (model.nodes) showAll();
+  session.show();
+  charts.reset();
+  show({ whole: true });
 });
-followTheme(() => charts.draw());
-followAddress(() => {
-  search();
-  showView();
+followTheme(() => {
+  charts.reset();
+  if (model.source) show({ whole: true });
 });
-whenUnauthenticated((inAction) => session.rejected(inAction));
-feed.start();
-session.check();
+followAddress(navigate);
+session.resume();
+navigate();

@@ -1,8 +1,12 @@
-const MAX_EVENTS = 500;
+const MAX_EVENTS = 200;
 const MAX_SAMPLES = 900;
 
-/** States of a group, the worst first; `alive` is null where the controller that is asked does not lead. */
-export const STATES = {
+/** Data counts as current for this long, plus the time that the leader needs for a pass over all groups. */
+const CURRENT_MS = 8000;
+const CURRENT_MS_PER_GROUP = 0.2;
+
+/** The conditions that the leader gives a group, the worst first. */
+export const CONDITIONS = {
   none: { label: 'state.none', tone: 'bad' },
   dead: { label: 'state.dead', tone: 'bad' },
   rejects: { label: 'state.rejects', tone: 'bad' },
@@ -20,131 +24,77 @@ export const STATES = {
   ok: { label: 'state.ok', tone: 'ok' },
 };
 
-const SEVERITIES = Object.keys(STATES);
+/** A newer leader may know further conditions. */
+export const conditionOf = (group) => CONDITIONS[group.condition] ?? CONDITIONS.unknown;
 
-/** The machine that a replica is on: the host part of its address. */
-export const hostOf = (replica) => replica.address.slice(0, replica.address.lastIndexOf(':'));
+export const lacksMaster = (group) => ['none', 'dead', 'fresh'].includes(group.condition);
 
-/** Names a replica by its host, with the port if the group has several there; undefined if the group or the replica is gone. */
-export function nameOf(group, id) {
-  const replica = group?.replicas.find((each) => each.id === id);
-  if (!replica) return undefined;
-  return group.replicas.filter((each) => hostOf(each) === hostOf(replica)).length > 1 ? replica.address : hostOf(replica);
-}
+export const keyOf = ({ cluster, group }) => `${group}\n${cluster}`;
 
-/** Nobody takes its writes, and it had a master. */
-export const lacksMaster = (group) => group.state === 'none' || group.state === 'dead';
+const ifCritical = (problem) => (problem?.severity === 'critical' ? problem : null);
 
-/** Nobody takes its writes, now or yet. */
-export const mayElect = (group) => lacksMaster(group) || group.state === 'fresh';
-
-export const acceptsWrites = (group) => !mayElect(group) && group.state !== 'rejects';
-
-/** The members of the SyncStateSet that are not known to be down. The leader flags those that cannot take over. */
-export const liveMembers = (group) => group.replicas.filter((replica) => replica.alive !== false && group.syncStateSet.includes(replica.id));
-
-/** The slaves to which the leader would switch over. */
-export function successors(group) {
-  const members = liveMembers(group);
-  const handsOver = members.some((replica) => replica.id === group.master && replica.agent);
-  return members.filter((replica) => handsOver && replica.id !== group.master && !replica.noSwitchover);
-}
-
-export const keyOf = (group) => `${group.name}\n${group.cluster}`;
-
-function stateOf(group) {
-  if (group.master === null) return group.everElected ? 'none' : 'fresh';
-  const replicas = new Map(group.replicas.map((replica) => [replica.id, replica]));
-  if (replicas.get(group.master)?.alive === false) return 'dead';
-  // The worst problem brings its state along. An open loss is known without a leader too.
-  const found = SEVERITIES.find((state) => state === group.problem?.state || (state === 'lost' && group.lost));
-  if (found && found !== 'behind') return found;
-  if (group.replicas.some((replica) => replica.alive === false)) return 'degraded';
-  if (found || group.replicas.some((replica) => replica.lagMs || replica.lagBytes)) return 'behind';
-  return group.replicas.some((replica) => replica.alive === null) ? 'unknown' : 'ok';
-}
-
-const byLag = (a, b) => (b.lagMs ?? 0) - (a.lagMs ?? 0) || (b.lagBytes ?? 0) - (a.lagBytes ?? 0) || (b.lagUnknown ?? 0) - (a.lagUnknown ?? 0);
-
-/** The replica that is furthest behind. */
-const furthestOf = (group) => group.replicas.reduce((worst, replica) => (worst && byLag(worst, replica) <= 0 ? worst : replica), undefined);
-
-function prepared(group) {
-  const addresses = group.replicas.map((replica) => replica.address).join(' ');
-  const state = stateOf(group);
+/** Reduces a group to what the controllers have recorded, and to its bad news. */
+function withoutLiveness(status) {
+  const { cluster, group, master, masterEpoch, syncStateSet, syncStateSetEpoch, pause, phase, losses } = status;
   return {
-    ...group, key: keyOf(group), state, rank: SEVERITIES.indexOf(state), furthest: furthestOf(group),
-    words: `${group.name} ${group.cluster} ${addresses}`.toLowerCase(),
+    cluster, group, master, masterEpoch, syncStateSet, syncStateSetEpoch, pause, phase, losses,
+    state: 'unknown',
+    condition: conditionOf(status).tone === 'bad' ? status.condition : 'unknown',
+    problem: ifCritical(status.problem),
+    replicas: status.replicas.map(({ id, address, zone, agent, drained }) => ({ id, address, zone, agent, drained, alive: null })),
   };
 }
 
-/** Orders of the list, by what they look at. Where two are alike, they stay in the order of their names. */
-export const ORDERS = {
-  state: (a, b) => a.rank - b.rank,
-  group: () => 0,
-  epoch: (a, b) => b.masterEpoch - a.masterEpoch,
-  'set-epoch': (a, b) => b.syncStateSetEpoch - a.syncStateSetEpoch,
-  lag: (a, b) => (a.furthest && b.furthest ? byLag(a.furthest, b.furthest) : 0),
-};
-
-/**
- * What the server has told. Fires `groups` (detail: changed keys), `nodes`, `problems`, `history` and `amended` (detail: the event),
- * `samples` and `loaded`.
- */
-export class Model extends EventTarget {
+/** Holds what the controller has sent, and knows how old that is. */
+export class Model {
+  cursor = '';
+  source = null;
+  session = {};
+  /** By key, in the order of their names. */
   groups = new Map();
-  nodes = null;
-  problems = null;
-  history = [];
+  /** By id, the oldest first. */
+  events = new Map();
   samples = [];
+  controllers = [];
+  summary = null;
+  /** The call that the open view needs beside the state, and its latest response. */
+  detailsPath = '';
+  details = null;
+  hasFailed = false;
+  /** When the data was true, by this browser's clock. */
+  validAt = 0;
 
-  load(state) {
-    this.groups = new Map(state.groups.map((group) => [keyOf(group), prepared(group)]));
-    this.nodes = state.nodes;
-    this.problems = state.problems;
-    this.history = state.history;
-    this.samples = state.samples;
-    this.dispatchEvent(new Event('loaded'));
-  }
+  take({ source, session, data }, details, askedAt) {
+    if (data.whole) Object.assign(this, { groups: new Map(), events: new Map(), samples: [] });
+    const { cursor, groups = [], removed = [], events = [], samples = [], controllers = this.controllers, summary = this.summary } = data;
+    Object.assign(this, { source, session, cursor, controllers, summary, details: details || null });
+    this.validAt = askedAt - Math.max(data.ageMs, details?.data?.ageMs ?? 0);
+    this.samples = [...this.samples, ...samples].slice(-MAX_SAMPLES);
 
-  changeGroups({ changed, removed }) {
-    const added = changed.some((group) => !this.groups.has(keyOf(group)));
-    changed.forEach((group) => this.groups.set(keyOf(group), prepared(group)));
+    const before = this.groups.size;
+    groups.forEach((group) => this.groups.set(keyOf(group), group));
+    if (this.groups.size > before) this.groups = new Map([...this.groups].sort(([a], [b]) => (a < b ? -1 : 1)));
     removed.forEach((group) => this.groups.delete(keyOf(group)));
-    if (added) {
-      this.groups = new Map([...this.groups].sort(([a], [b]) => (a < b ? -1 : 1)));
-    }
-    this.#fire('groups', new Set([...changed, ...removed].map(keyOf)));
+
+    events.forEach((event) => this.events.set(event.id, event));
+    [...this.events.keys()].slice(0, -MAX_EVENTS).forEach((id) => this.events.delete(id));
   }
 
-  changeNodes(nodes) {
-    this.nodes = nodes;
-    this.#fire('nodes', nodes);
+  get isOld() {
+    return this.hasFailed || Math.abs(Date.now() - this.validAt) > CURRENT_MS + CURRENT_MS_PER_GROUP * this.groups.size;
   }
 
-  changeProblems(problems) {
-    this.problems = problems;
-    this.#fire('problems', problems);
+  /** Whether the data is the leader's, and current. Nothing else may be shown as good. */
+  get isLive() {
+    return !this.isOld && this.source.fromLeader;
   }
 
-  addEvent(event) {
-    this.history.push(event);
-    if (this.history.length > MAX_EVENTS) this.history.shift();
-    this.#fire('history', event);
+  /** Returns a group as it may be shown now. */
+  current(group) {
+    return this.isOld || group.state === 'unknown' ? withoutLiveness(group) : group;
   }
 
-  amendEvent(event) {
-    this.history = this.history.map((known) => (known.key === event.key && known.kind === event.kind ? event : known));
-    this.#fire('amended', event);
-  }
-
-  addSample(sample) {
-    this.samples.push(sample);
-    if (this.samples.length > MAX_SAMPLES) this.samples.shift();
-    this.#fire('samples', sample);
-  }
-
-  #fire(name, detail) {
-    this.dispatchEvent(new CustomEvent(name, { detail }));
+  clear() {
+    Object.assign(this, new Model());
   }
 }

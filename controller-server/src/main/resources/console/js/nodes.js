@@ -1,54 +1,43 @@
-import { byId, element } from './dom.js';
-import { count } from './format.js';
-import { said, text } from './language.js';
+import { byId, element, update } from './dom.js';
+import { count, TONES } from './format.js';
+import { text } from './language.js';
+import { said } from './translate.js';
 
-function health(node, nodes) {
-  if (node.answers === false) return { says: text('nodes.silent'), tone: 'bad' };
-  if (node.receivingSnapshot) return { says: text('nodes.snapshot'), tone: 'warn' };
-  if (node.lag > 0) return { says: text('nodes.behind', { n: count(node.lag) }), tone: node.lag > 1000 ? 'warn' : 'soft' };
-  if (node.id === nodes.self && nodes.failedChecks.length > 0) return { says: text('nodes.not-ready'), tone: 'bad' };
-  // Up to date with what: only a leader tells.
-  if (node.answers) return { says: node.lag === undefined || nodes.leader === '' ? text('nodes.answers') : text('nodes.ok'), tone: 'ok' };
-  return { says: '–', tone: 'soft', why: text('nodes.unknown-why') };
+const ROLES = { leader: 'nodes.leader', follower: 'nodes.follower', learner: 'nodes.learner' };
+
+/** Returns a text and its tone. */
+function healthOf(node, { source, isOld }) {
+  if (isOld || node.answers === null) return [text('state.unknown'), 'soft'];
+  if (!node.answers) return [text('nodes.silent'), 'bad'];
+  if (node.id === source.controller && source.failedChecks.length > 0) return [text('nodes.not-ready'), 'bad'];
+  if (node.receivingSnapshot) return [text('nodes.snapshot'), 'warn'];
+  if (node.lag > 0) return [text('nodes.behind', { n: count(node.lag) }), node.lag > 1000 ? 'warn' : 'soft'];
+  return source.fromLeader ? [text('nodes.ok'), 'ok'] : [text('nodes.answers'), 'soft'];
 }
 
-function line(node, nodes) {
-  const { says, tone, why = '' } = health(node, nodes);
-  const role = node.role === 'leader' ? text('nodes.leader') : node.voter ? text('nodes.follower') : text('nodes.learner');
-  return element('li', { class: node.role === 'leader' ? 'leads' : '' },
-    element('span', {}, element('b', {}, node.id), ` ${role}`),
-    element('span', { class: 'address' }, node.address, ' ', node.id === nodes.self ? element('small', {}, text('nodes.this')) : null),
-    element('span', { class: tone, title: why }, says));
+function line(node, model) {
+  const [says, tone] = healthOf(node, model);
+  return element('li', { class: node.role === 'leader' ? 'leads' : '', 'data-key': node.id },
+    element('span', {}, element('b', {}, node.id), ` ${text(ROLES[node.role])}`),
+    element('span', { class: 'address' }, node.address, ' ', node.id === model.source.controller && element('small', {}, text('nodes.this'))),
+    element('span', { class: tone }, says));
 }
 
-function banner(nodes) {
-  const shown = byId('banner');
-  let says = '';
-  const outside = nodes.failedChecks.some((check) => check.name === 'member');
-  if (outside) {
-    says = text('nodes.outside', { self: nodes.self });
-  } else if (nodes.leader === '') {
-    says = text('nodes.no-leader');
-  } else if (!nodes.leading) {
-    says = text(nodes.knowsBrokers ? 'nodes.follows' : 'nodes.not-told', { leader: nodes.leader, self: nodes.self });
-  }
-  shown.hidden = says === '';
-  shown.className = nodes.leader === '' ? 'bad' : nodes.knowsBrokers ? 'soft' : 'warn';
-  shown.replaceChildren(says);
-  if (says !== '' && nodes.leaderUrl) {
-    // To the same view, whichever is open by then.
-    const onclick = (event) => { event.currentTarget.hash = window.location.hash; };
-    shown.append(' ', element('a', { href: nodes.leaderUrl, onclick }, text('nodes.open-leader')));
-  }
+/** A risk with its remedy. */
+export const riskOf = (risk, ...more) => element('li', { 'data-key': risk.code },
+  element('span', { class: TONES[risk.severity] }, said('RISK', risk)), ' ',
+  element('span', { class: 'soft remedy' }, risk.remedy && said('REMEDY', { ...risk, text: risk.remedy })), ' ', more);
+
+function risksOf({ risks }) {
+  const link = ({ code, groups }) => element('a', { href: `#/?find=risk:${code}` }, text('risks.groups', { n: count(groups) }));
+  return risks.length > 0 && element('details', {},
+    element('summary', { class: TONES[risks[0].severity] }, text('risks.count', { n: risks.length })),
+    element('ul', { class: 'risks' }, risks.map((risk) => riskOf(risk, link(risk)))));
 }
 
-/** The controllers, and who leads. */
-export function showNodes(nodes) {
-  byId('cluster').textContent = nodes.cluster;
-  byId('version').textContent = nodes.version;
-  byId('nodes').replaceChildren(...nodes.nodes.map((node) => line(node, nodes)));
-  const checks = byId('checks');
-  checks.hidden = nodes.failedChecks.length === 0;
-  checks.replaceChildren(...nodes.failedChecks.map((check) => element('li', {}, `${check.name}: ${said(`CHECK_${check.name}`, check.message)}`)));
-  banner(nodes);
+/** Shows the controllers, the failed checks of the one that serves the page, and the risks of all groups. */
+export function showNodes(model) {
+  update(byId('nodes'), model.controllers.map((node) => line(node, model)));
+  update(byId('checks'), model.source.failedChecks.map(({ name, message }) => element('li', {}, `${name}: ${said('CHECK', { code: name, values: { text: message }, text: message })}`)));
+  update(byId('risks'), risksOf(model.summary));
 }

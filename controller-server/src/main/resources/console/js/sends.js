@@ -1,7 +1,7 @@
-import { element } from './dom.js';
+import { element, svg } from './dom.js';
 import { count, time } from './format.js';
-import { svg } from './lags.js';
-import { causeOf, text } from './language.js';
+import { text } from './language.js';
+import { causeOf } from './timeline.js';
 
 const SAMPLE_MS = 2_000;
 const AVERAGED_MS = 10_000;
@@ -25,8 +25,8 @@ export function sendChart(averages, events, now = Date.now()) {
     class: kind,
     d: points.map((point) => `M${x(point[0] - SAMPLE_MS)} ${HEIGHT}V${y(rateOf(point))}H${x(point[0])}V${HEIGHT}Z`).join(''),
   });
-  const marks = events.filter((event) => event.kind === 'master_changed' && event.master !== null && event.at >= start).map((event) =>
-    svg('path', { class: 'change', d: `M${x(event.at)} 0V${HEIGHT}` }, svg('title', {}, `${time(event.at)} ${causeOf(event)}`)));
+  const marks = events.filter((event) => event.event === 'master_changed' && event.master !== null && Date.parse(event.time) >= start).map((event) =>
+    svg('path', { class: 'change', d: `M${x(Date.parse(event.time))} 0V${HEIGHT}` }, svg('title', {}, `${time(event.time)} ${causeOf(event)}`)));
   const title = text('sends.title', { time: time(start) });
   const says = text('sends.most', { rate: count(Math.ceil(highest)) });
   return element('figure', { class: 'sends', role: 'img', 'aria-label': `${title}: ${says}` },

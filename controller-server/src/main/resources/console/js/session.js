@@ -1,171 +1,136 @@
-import { get, post, remove } from './api.js';
+import { call } from './api.js';
 import { ask, formOf } from './dialog.js';
-import { byId, element } from './dom.js';
+import { byId, element, update } from './dom.js';
 import { text } from './language.js';
+import { said } from './translate.js';
 
-const PATH = '/api/v1/session';
+/** Tells the other tabs of a sign-in or a sign-out. It keeps the value `SIGNING_OUT`, also over a reload, until the controller confirms. */
+const SHARED = 'mqcontroller.session';
+const SIGNING_OUT = 'signing-out';
+const RETRY_MS = 2000;
 
-/** Keeps the key of a text over the reload that ends a session. */
-const NOTICE = 'mqcontroller.notice';
+const isSigningOut = () => localStorage.getItem(SHARED) === SIGNING_OUT;
 
-/** Signing in and out. Where nobody can sign in there is nothing to be seen of it. */
+const announce = () => localStorage.setItem(SHARED, `${Date.now()}`);
+
+const paragraph = (...content) => element('p', {}, content);
+
+/** Signs in and out, and closes the page if it may show no data. Only a reload opens it again. */
 export class Session {
-  #place = byId('session');
-  #entrance = byId('entrance');
-  #problem = byId('session-problem');
   #model;
-  #onChange;
-  #restartFeed;
-  #signedIn = false;
-  #operator = false;
-  #names = false;
-  #possible = false;
-  #signingOut = false;
-  #changes = 0;
-  /** The key of the text that says why the session has ended, until it is shown. */
-  #notice = sessionStorage.getItem(NOTICE) ?? '';
-  #rejection = {};
+  #feed;
+  /** Makes the content of the closed page. */
+  #entrance = null;
+  #hasRejectedAction = false;
 
-  /**
-   * @param onChange runs when somebody has signed in or out
-   * @param restartFeed reads the state again, which ends in `require` or `notRequired`
-   */
-  constructor(model, onChange, restartFeed) {
+  constructor(model, feed) {
     this.#model = model;
-    this.#onChange = onChange;
-    this.#restartFeed = restartFeed;
-    sessionStorage.removeItem(NOTICE);
+    this.#feed = feed;
+    window.addEventListener('storage', ({ key }) => {
+      if (key !== SHARED) return;
+      if (isSigningOut()) {
+        this.#signOut();
+      } else if (this.isClosed) {
+        window.location.reload();
+      } else {
+        feed.poll();
+      }
+    });
   }
 
-  /** Whether somebody may act from this page now: only the leader does something. */
-  get mayAct() {
-    return this.#operator && this.#model.nodes?.leading === true;
+  get isClosed() {
+    return this.#entrance !== null;
   }
 
-  /** Asks the controller for the session, which another tab may have begun or ended. Without a response, nothing changes. */
-  check() {
-    this.#refresh().catch(() => {});
+  /** Continues a sign-out that began while this page was not running. */
+  resume() {
+    if (isSigningOut() && !this.isClosed) this.#signOut();
   }
 
-  async #refresh() {
-    const changes = this.#changes;
-    const { ok, told } = await get(PATH);
-    if (!ok || changes !== this.#changes) return;
-    this.#names = told.names;
-    this.#possible = told.possible;
-    if (this.#signedIn && !told.signedIn) {
-      this.#ended('session.ended');
-    } else if (told.possible && (this.#signedIn !== told.signedIn || this.#operator !== told.operator || !this.#place.hasChildNodes())) {
-      this.#take(told);
-      this.#show();
-    }
+  /** Asks for a sign-in after the next poll, which shows whether reading needs one too. */
+  rejectAction() {
+    this.#hasRejectedAction = true;
   }
 
-  /** A request was rejected for lack of a session. */
-  rejected(inAction) {
-    this.#ended(inAction ? 'session.ended-in-action' : 'session.ended');
+  /** Replaces the page with the sign-in form, or with the reason why there is none. */
+  require({ session, error }) {
+    const why = this.#hasRejectedAction ? 'session.ended-in-action' : this.#model.session.signedIn && 'session.ended';
+    this.#close(() => {
+      if (session?.possible) return this.#signIn(formOf, session, [why && text(why), text('session.required')]);
+      if (error.code !== 'UNTRUSTED_HOST') return paragraph(error.code === 'SIGN_IN_REQUIRED' ? text('session.certificate') : said('CONSOLE', error));
+      const { host, command } = error.values;
+      return [
+        element('h3', {}, text('session.untrusted-title')),
+        paragraph(text('session.untrusted', { address: host })),
+        paragraph(element('code', {}, command)),
+        command.includes('LIST') && paragraph(text('session.untrusted-list')),
+        paragraph(text('session.untrusted-then')),
+      ];
+    });
+    byId('entrance').querySelector('input')?.focus();
   }
 
-  /**
-   * Replaces the page with the sign-in form, or with the reason why there is none. A reload first drops what the page has received.
-   *
-   * @param rejection the controller's response to the request for the state
-   */
-  async require(rejection) {
-    if (this.#model.nodes) {
-      sessionStorage.setItem(NOTICE, this.#notice || (this.#signedIn && !this.#signingOut ? 'session.ended' : ''));
-      window.location.reload();
+  show() {
+    if (this.isClosed) {
+      byId('entrance').replaceChildren(element('section', {}, this.#entrance()));
       return;
     }
-    await this.#refresh();
-    this.#rejection = rejection;
-    document.body.className = 'signed-out';
-    this.#entrance.hidden = false;
-    this.redraw();
-    this.#entrance.querySelector('input')?.focus();
+    const { session } = this.#model;
+    const { possible, signedIn, user, role, operator } = session;
+    const button = (id, label, onclick) => element('button', { type: 'button', id, onclick }, label);
+    update(byId('session'),
+      signedIn && element('span', { id: 'user' }, user && element('b', {}, user), ' ', text(operator ? 'session.role' : 'session.read-only', { role })),
+      signedIn && button('sign-out', text('session.sign-out'), () => this.#signOut()),
+      !signedIn && possible && button('sign-in', text('session.sign-in'), () => this.#signIn(ask, session, [text('session.why')])));
+    if (this.#hasRejectedAction && !signedIn) {
+      this.#hasRejectedAction = false;
+      this.#signIn(ask, session, [text('session.ended-in-action')]);
+    }
   }
 
-  /** The state may be read without the session that has ended. Only a rejected action still needs a sign-in. */
-  notRequired() {
-    if (this.#notice === 'session.ended-in-action') this.#signIn(ask, [text(this.#notice)]);
-    this.#notice = '';
-  }
-
-  /** Draws its button and its form anew, for another language. */
-  redraw() {
-    if (this.#place.hasChildNodes()) this.#show();
-    if (!this.#entrance.hidden) this.#entrance.replaceChildren(element('section', {}, ...this.#entranceContent()));
-  }
-
-  #entranceContent() {
-    if (this.#possible) return [this.#signIn(formOf, [this.#notice && text(this.#notice), text('session.required')])];
-    const { untrustedHost, command } = this.#rejection;
-    if (!untrustedHost) return [text('session.certificate')];
-    return [
-      element('h3', {}, text('session.untrusted-title')),
-      element('p', {}, text('session.untrusted', { address: untrustedHost })),
-      element('p', {}, element('code', {}, command)),
-      command.includes('LIST') ? element('p', {}, text('session.untrusted-list')) : null,
-      element('p', {}, text('session.untrusted-then')),
-    ];
-  }
-
-  #take({ signedIn, operator }) {
-    this.#signedIn = signedIn === true;
-    this.#operator = operator === true;
-  }
-
-  /** The controller does not know the session any more. A rejected action's notice says most, so it replaces another. */
-  #ended(notice) {
-    if (!this.#signingOut && (notice === 'session.ended-in-action' || (this.#signedIn && !this.#notice))) this.#notice = notice;
-    this.#changes += 1;
-    this.#take({});
-    this.#problem.hidden = true;
-    if (this.#possible) this.#show();
-    this.#restartFeed();
-  }
-
-  #show() {
-    this.#place.replaceChildren(this.#signedIn
-      ? element('button', { type: 'button', id: 'sign-out', onclick: () => this.#signOut() }, text('session.sign-out'))
-      : element('button', { type: 'button', id: 'sign-in', onclick: () => this.#signIn(ask, [text('session.why')]) }, text('session.sign-in')));
-    this.#problem.textContent = text('session.sign-out-failed');
-    this.#onChange();
+  /** Drops all that the controller has sent. */
+  #close(entrance) {
+    this.#feed.stop();
+    this.#model.clear();
+    document.querySelectorAll('[data-private], dialog').forEach((part) => part.remove());
+    document.title = 'mqcontroller';
+    byId('icon').href = '/console/icon-unknown.svg';
+    byId('entrance').hidden = false;
+    this.#entrance = entrance;
+    this.show();
   }
 
   /** @param present makes the form, in the page or in a dialog */
-  #signIn(present, texts) {
-    const name = element('input', {
-      type: 'text', id: 'name', name: 'username', autocomplete: 'username', 'aria-label': text('session.name'), placeholder: text('session.name'),
-    });
-    const password = element('input', {
-      type: 'password', id: 'password', name: 'password', autocomplete: 'current-password', 'aria-label': text('session.password'), placeholder: text('session.password'),
-      required: true,
-    });
-    const fields = this.#names ? [name, password] : [password];
-    const back = () => this.#place.querySelector('button');
-    return present({ title: text('session.sign-in'), texts, label: text('session.sign-in'), fields, back }, async () => {
-      const answer = await post(PATH, { name: name.value, password: password.value }).catch(() => null);
+  #signIn(present, { names }, texts) {
+    const input = (id, label, attributes) => element('input', { id, 'aria-label': label, placeholder: label, ...attributes });
+    const name = input('name', text('session.name'), { type: 'text', name: 'username', autocomplete: 'username' });
+    const password = input('password', text('session.password'), { type: 'password', name: 'password', autocomplete: 'current-password', required: true });
+    const label = text('session.sign-in');
+    return present({ title: label, texts, label, fields: names ? [name, password] : [password] }, async () => {
+      const response = await call('POST', 'session', { name: name.value, password: password.value }).catch(() => null);
       password.value = '';
-      if (!answer?.ok) return answer?.told.message ?? text('session.sign-in-failed');
-      this.#changes += 1;
-      this.#take(answer.told);
-      if (this.#model.nodes) {
-        this.#show();
-        this.#restartFeed(); // the stream ends with the session only if it was opened in it
-      } else {
-        window.location.reload(); // without a login there was nothing to be seen until now
-      }
+      if (!response?.data) return response ? said('CONSOLE', response.error) : text('session.sign-in-failed');
+      announce();
+      if (this.isClosed) window.location.reload();
+      await this.#feed.poll();
       return '';
     });
   }
 
+  /** The data goes immediately. The session ends only when the controller knows, so the request is repeated until then. */
   async #signOut() {
-    this.#signingOut = true;
-    const { ok } = await remove(PATH).catch(() => ({ ok: false }));
-    if (ok) this.#ended('');
-    this.#signingOut = false;
-    this.#problem.hidden = !this.#signedIn;
-    this.#place.querySelector('button')?.focus();
+    localStorage.setItem(SHARED, SIGNING_OUT);
+    this.#close(() => paragraph(text('session.signing-out')));
+    const failed = () => element('p', { id: 'session-problem', class: 'bad', role: 'alert' }, text('session.sign-out-failed'));
+    while (isSigningOut()) {
+      const response = await call('DELETE', 'session').catch(() => null);
+      if (response?.data || response?.session?.signedIn === false) {
+        announce();
+      } else {
+        if (this.#entrance !== failed) this.#close(failed);
+        await new Promise((resolve) => { setTimeout(resolve, RETRY_MS); });
+      }
+    }
+    window.location.reload();
   }
 }

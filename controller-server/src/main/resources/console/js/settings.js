@@ -1,10 +1,13 @@
 import { element } from './dom.js';
 import { text } from './language.js';
 
+const UNLISTED = ['fileReservedTime', 'warnings'];
+
 /** Shows the effective durability settings in one table, where replicas that agree share a column; null if none reports them. */
 export function settingsOf(replicas) {
   const bySettings = new Map();
-  for (const { id, settings } of replicas.filter((replica) => replica.settings)) {
+  for (const { id, durability } of replicas.filter((replica) => replica.durability)) {
+    const settings = Object.fromEntries(Object.entries(durability).filter(([key]) => !UNLISTED.includes(key)));
     const key = JSON.stringify(settings);
     bySettings.set(key, { settings, ids: [...(bySettings.get(key)?.ids ?? []), id] });
   }

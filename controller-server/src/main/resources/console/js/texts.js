@@ -9,9 +9,10 @@ export const TEXTS = {
   "page.without-master": { "en": "{n} without a master", "zh": "{n} 个组无 Master" },
   "page.language": { "en": "Language", "zh": "语言" },
   "page.legend": { "en": "Legend", "zh": "图例" },
-  "page.close": { "en": "Close", "zh": "关闭" },
   "page.cancel": { "en": "Cancel", "zh": "取消" },
   "page.no-answer": { "en": "The controller is not responding.", "zh": "Controller 无响应。" },
+  "page.critical": { "en": "critical problem", "zh": "严重问题" },
+  "page.and-more": { "en": "{names} and {n} more", "zh": "{names} 等，另有 {n} 个" },
 
   "theme.title": { "en": "Theme", "zh": "主题" },
   "theme.system": { "en": "system", "zh": "跟随系统" },
@@ -27,9 +28,10 @@ export const TEXTS = {
   "link.none": { "en": "disconnected", "zh": "连接中断" },
   "link.never": { "en": "This controller is not responding.", "zh": "该 Controller 无响应。" },
   "link.since": {
-    "en": "No connection since {time}. The page shows the last known state, which may be out of date.",
-    "zh": "自 {time} 起连接中断。页面停留在当时的状态，各组现在的情况可能已经不同。"
+    "en": "No update since {time}. The state of the cluster is unknown; the page shows what was last recorded.",
+    "zh": "自 {time} 起没有更新，集群状态未知。页面显示的是最后的记录。"
   },
+  "link.no-leader": { "en": "no data from a leader", "zh": "没有 Leader 的数据" },
 
   "nodes.title": { "en": "Controllers", "zh": "Controller" },
   "nodes.leader": { "en": "leader", "zh": "Leader" },
@@ -42,24 +44,10 @@ export const TEXTS = {
   "nodes.not-ready": { "en": "not ready", "zh": "未就绪" },
   "nodes.answers": { "en": "responding", "zh": "有响应" },
   "nodes.ok": { "en": "up to date", "zh": "已同步" },
-  "nodes.unknown-why": { "en": "Only the leader knows this controller's state.", "zh": "只有 Leader 知道该 Controller 的状态。" },
-  "nodes.no-leader": {
-    "en": "The controllers have no leader, so no failover is possible. Check that a majority of the controllers is running.",
-    "zh": "Controller 集群没有 Leader，无法进行故障转移。请确认多数 Controller 正在运行。"
-  },
   "nodes.outside": {
     "en": "This controller, {self}, is not a member of the cluster, so its data may be out of date. Open the console of another controller.",
     "zh": "当前 Controller {self} 不是集群成员，显示的内容可能已过时。请打开其他 Controller 的控制台。"
   },
-  "nodes.follows": {
-    "en": "{leader} is the leader. This controller, {self}, shows the leader's data.",
-    "zh": "Leader 是 {leader}。当前 Controller {self} 显示的是 Leader 的数据。"
-  },
-  "nodes.not-told": {
-    "en": "{leader} is the leader. This controller, {self}, cannot get replica liveness and replication lag from it.",
-    "zh": "Leader 是 {leader}。当前 Controller {self} 无法从 Leader 获取副本的存活状态和复制延迟。"
-  },
-  "nodes.open-leader": { "en": "Open the leader's console", "zh": "打开 Leader 的控制台" },
 
   "charts.title": { "en": "Last 30 minutes", "zh": "最近 30 分钟" },
   "charts.without-master": { "en": "Groups without a master", "zh": "无 Master 的组" },
@@ -83,11 +71,10 @@ export const TEXTS = {
   "groups.unwell": { "en": "with other problems", "zh": "有其他问题" },
   "groups.found": { "en": "{n} found", "zh": "找到 {n} 个" },
   "groups.none": { "en": "No broker has registered yet.", "zh": "还没有 Broker 注册。" },
-  "groups.join": {
-    "en": "To connect a broker, add these lines to its broker.conf:",
-    "zh": "在 broker.conf 中加入以下配置，Broker 即可加入："
-  },
+  "groups.join": { "en": "To connect a broker, add these lines to its broker.conf:", "zh": "在 broker.conf 中加入以下配置，Broker 即可加入：" },
   "groups.none-such": { "en": "No group matches.", "zh": "没有符合条件的组。" },
+  "groups.recorded": { "en": "unknown; last recorded: {master}", "zh": "未知；最后的记录：{master}" },
+  "groups.match": { "en": "replica {id} · {address}", "zh": "副本 {id} · {address}" },
 
   "state.none": { "en": "no master", "zh": "无 Master" },
   "state.dead": { "en": "master down", "zh": "Master 失联" },
@@ -98,9 +85,8 @@ export const TEXTS = {
   "state.risk": { "en": "at risk", "zh": "有风险" },
   "state.behind": { "en": "lagging", "zh": "落后" },
   "state.fresh": { "en": "not elected", "zh": "尚未选主" },
-  "state.unknown": { "en": "–", "zh": "–" },
+  "state.unknown": { "en": "unknown", "zh": "未知" },
   "state.ok": { "en": "ok", "zh": "正常" },
-
   "state.lost": { "en": "messages lost", "zh": "消息丢失" },
   "state.paused": { "en": "failover paused", "zh": "选主已暂停" },
   "state.damaged": { "en": "log corrupt", "zh": "日志损坏" },
@@ -109,7 +95,6 @@ export const TEXTS = {
   "obstacle.first": { "en": "awaiting the first election", "zh": "等待首次选主" },
   "obstacle.waits": { "en": "election is pending", "zh": "正在等待选主" },
   "obstacle.paused": { "en": "elections are paused", "zh": "自动选主已暂停" },
-  "obstacle.down": { "en": "in-sync replicas are down", "zh": "同步副本全部失联" },
   "obstacle.ineligible": { "en": "no replica is eligible", "zh": "没有可当选的副本" },
 
   "headline.lost": {
@@ -120,11 +105,19 @@ export const TEXTS = {
     "en": "{names} lost {n} {n:message/messages} that may have been acknowledged; open since {time}",
     "zh": "{names} 丢失了 {n} 条可能已确认的消息，自 {time} 起尚未处理"
   },
-  "headline.paused": {
-    "en": "Automatic elections of {names} are paused, at most until {time}",
-    "zh": "{names} 的自动选主已暂停，最迟 {time} 恢复"
-  },
+  "headline.paused": { "en": "Automatic elections of {names} are paused, at most until {time}", "zh": "{names} 的自动选主已暂停，最迟 {time} 恢复" },
   "headline.all-paused": { "en": "Automatic elections of all groups are paused {terms}", "zh": "所有组的自动选主已暂停{terms}" },
+  "headline.unknown": { "en": "The state of the groups is unknown: {why}", "zh": "各组的状态未知：{why}" },
+  "headline.waiting": { "en": "{n} {n:host/hosts} {n:waits/wait} for admission", "zh": "{n} 台主机在等待准入" },
+  "headline.waiting-host": {
+    "en": "{host} has asked to join {group} since {time}. If it is yours, admit it:",
+    "zh": "{host} 自 {time} 起请求加入 {group}。如果它是您的主机，请准入："
+  },
+  "headline.no-leader": {
+    "en": "The state of the groups is unknown, and no failover is possible: {why}. Check that a majority of the controllers is running.",
+    "zh": "各组的状态未知，也无法进行故障转移：{why}。请确认多数 Controller 正在运行。"
+  },
+
   "pause.of-group": { "en": "Automatic elections of this group are paused {terms}", "zh": "该组的自动选主已暂停{terms}" },
   "pause.terms": { "en": "until {time}, by {by}", "zh": "至 {time}，操作人 {by}" },
   "pause.with-reason": { "en": "until {time}, by {by}: {reason}", "zh": "至 {time}，操作人 {by}：{reason}" },
@@ -132,8 +125,6 @@ export const TEXTS = {
   "problems.since": { "en": "{what}, since {time}", "zh": "{what}，自 {time} 起" },
   "problems.first-since": { "en": "{what}, the earliest since {time}", "zh": "{what}，最早自 {time} 起" },
   "problems.since-time": { "en": "Since {time}.", "zh": "自 {time} 起。" },
-  "problems.alive": { "en": "replica {id} is alive", "zh": "副本 {id} 存活" },
-  "problems.dead": { "en": "replica {id} is down", "zh": "副本 {id} 失联" },
   "problems.obstacle": { "en": "Reason: {why}", "zh": "原因：{why}" },
   "problems.runbook": { "en": "Runbook", "zh": "运维手册" },
 
@@ -146,18 +137,22 @@ export const TEXTS = {
   "replica.drained": { "en": "drained", "zh": "已排空" },
   "replica.behind": { "en": "{lag} behind", "zh": "落后 {lag}" },
   "replica.lag-unknown": { "en": "lag unknown", "zh": "延迟未知" },
+  "replica.unknown": { "en": "state unknown", "zh": "状态未知" },
+  "replica.starting": { "en": "starting", "zh": "正在启动" },
 
-  "detail.absent": { "en": "This cluster has no such group.", "zh": "该集群中没有这个组。" },
-  "detail.removed": { "en": "This group was removed.", "zh": "该组已被删除。" },
   "detail.with-epoch": { "en": "{what}, epoch {epoch}", "zh": "{what}，Epoch {epoch}" },
   "detail.roles": { "en": "Roles", "zh": "角色" },
   "detail.sends": { "en": "Sends, last 10 s", "zh": "最近 10 秒的发送" },
   "detail.outcomes": {
     "en": "{acknowledged} acknowledged, {late} late, {rejected} rejected, {abandoned} abandoned, {invalid} invalid",
-    "zh": "已确认 {acknowledged}，超时 {late}，被拒绝 {rejected}，客户端放弃 {abandoned}，无效 {invalid}" },
+    "zh": "已确认 {acknowledged}，超时 {late}，被拒绝 {rejected}，客户端放弃 {abandoned}，无效 {invalid}"
+  },
   "detail.send-failure": { "en": "Last failure", "zh": "最近一次失败" },
   "detail.pulls": { "en": "Pulls and pops, last 10 s", "zh": "最近 10 秒的拉取" },
-  "detail.pull-outcomes": { "en": "{served} served, {rejected} rejected, {invalid} invalid", "zh": "成功 {served}，被拒绝 {rejected}，不合法 {invalid}" },
+  "detail.pull-outcomes": {
+    "en": "{served} served, {rejected} rejected, {invalid} invalid",
+    "zh": "成功 {served}，被拒绝 {rejected}，不合法 {invalid}"
+  },
   "detail.pull-failure": { "en": "Last rejected pull", "zh": "最近一次被拒绝的拉取" },
   "detail.overdue-timed": { "en": "Timed messages overdue by", "zh": "定时消息逾期" },
   "detail.overdue-delayed": { "en": "Delayed messages overdue by", "zh": "延迟消息逾期" },
@@ -173,15 +168,6 @@ export const TEXTS = {
   "detail.sync-wait": { "en": "Wait for a sync", "zh": "刷盘等待" },
   "detail.failed-check": { "en": "Cannot use", "zh": "无法使用" },
   "detail.zone": { "en": "Zone", "zh": "可用区" },
-  "detail.flapping": {
-    "en": "This group is flapping: it has lost its master {n} times in {window}.",
-    "zh": "该组频繁发生故障转移：{window}内 {n} 次失去 Master。"
-  },
-  "detail.braked": {
-    "en": "This group is flapping: it has lost its master {n} times in {window}. A master that is only late now gets {time} more. One that is proven dead is replaced at once.",
-    "zh": "该组频繁发生故障转移：{window}内 {n} 次失去 Master。对仅是心跳延迟的 Master 会多等待 {time}；确认宕机的 Master 仍会立即被替换。"
-  },
-  "detail.misspelt": { "en": "Check the broker.conf of replica {id}: {warning}", "zh": "请检查副本 {id} 的 broker.conf：{warning}" },
   "detail.lease": { "en": "Lease", "zh": "租约" },
   "detail.lease-left": { "en": "expires in {time}, unless a heartbeat renews it", "zh": "{time}后到期，每次心跳都会续期" },
   "detail.heartbeat": { "en": "Last heartbeat", "zh": "最近心跳" },
@@ -201,6 +187,8 @@ export const TEXTS = {
   "detail.no": { "en": "no", "zh": "无" },
   "detail.not-electable": { "en": "Cannot become master", "zh": "不能成为 Master" },
   "detail.why-not-in-sync": { "en": "Out of sync because", "zh": "未同步的原因" },
+  "detail.why-down": { "en": "Down because", "zh": "失联原因" },
+  "detail.unfit": { "en": "Unfit because", "zh": "不适合接管的原因" },
 
   "losses.title": { "en": "Lost messages", "zh": "丢失的消息" },
   "losses.closed": { "en": "Truncations that need no action", "zh": "无需处理的截断" },
@@ -227,20 +215,24 @@ export const TEXTS = {
   "losses.unreadable": { "en": "Unreadable", "zh": "无法读取" },
   "losses.directory": { "en": "Saved in", "zh": "保存位置" },
 
-  "survives.title": { "en": "Would acknowledged messages survive?", "zh": "已确认的消息能否保全？" },
+  "survives.title": { "en": "If this failure happened now", "zh": "如果现在发生故障" },
   "survives.yes": { "en": "yes", "zh": "能" },
   "survives.no": { "en": "no", "zh": "不能" },
   "survives.unknown": { "en": "unknown", "zh": "未知" },
   "survives.needs": { "en": "set {setting}", "zh": "需设置 {setting}" },
   "survives.needs-restart": { "en": "set {setting} in broker.conf, then mqctl roll", "zh": "需在 broker.conf 中设置 {setting}，再执行 mqctl roll" },
   "survives.settings": { "en": "Durability settings", "zh": "持久性配置" },
+  "survives.messages": { "en": "Keeps messages", "zh": "保全消息" },
+  "survives.writes": { "en": "Keeps accepting writes", "zh": "继续写入" },
 
   "history.title": { "en": "Role history", "zh": "角色变化" },
   "history.down": { "en": "down now", "zh": "当前失联" },
   "history.now": { "en": "now", "zh": "现在" },
+
   "sends.title": { "en": "Sends since {time}", "zh": "{time} 以来的发送" },
   "sends.most": { "en": "up to {rate} a second", "zh": "每秒最多 {rate} 条" },
   "sends.legend": { "en": "red: failed; dashed: a new master", "zh": "红色：失败；虚线：Master 变更" },
+
   "lags.title": { "en": "Lag, last 30 minutes", "zh": "延迟（最近 30 分钟）" },
   "lags.none": { "en": "none", "zh": "无" },
   "lags.most": { "en": "up to {lag}", "zh": "最多 {lag}" },
@@ -252,29 +244,29 @@ export const TEXTS = {
   "machines.dead": { "en": "Down", "zh": "失联" },
   "machines.drained": { "en": "Drained", "zh": "已排空" },
   "machines.action": { "en": "Action", "zh": "操作" },
+  "machines.zone": { "en": "Zone {name}", "zh": "可用区 {name}" },
 
   "places.if": { "en": "If {name} fails", "zh": "如果 {name} 宕机" },
   "places.choose": {
-    "en": "Select a machine or a zone to see the effect of its failure. Red means that its failure would leave a group without a master.",
-    "zh": "选择一台机器或一个可用区，查看它宕机的后果。红色表示：它宕机后有的组将没有 Master。"
-  },
-  "places.unsure": {
-    "en": "This controller cannot get replica liveness from the leader, so it assumes that all replicas are alive.",
-    "zh": "当前 Controller 无法从 Leader 获取副本的存活状态，以下假定全部存活。"
-  },
-  "places.paused": {
-    "en": "This assumes automatic elections. A group whose elections are paused would not fail over.",
-    "zh": "以下假定自动选主正常进行。已暂停自动选主的组不会进行故障转移。"
+    "en": "Each row says whether all groups would keep their messages, and keep accepting writes, if that machine or zone failed now. Select one for the reasons.",
+    "zh": "每一行表示：如果该机器或可用区现在宕机，所有组能否保全消息、能否继续写入。选择一行可查看原因。"
   },
   "places.nobody": { "en": "No broker runs on {name}.", "zh": "{name} 上没有 Broker。" },
-  "places.holds": { "en": "{masters} {masters:master/masters} · {replicas} {replicas:replica/replicas}", "zh": "{masters} 个 Master · {replicas} 个副本" },
-  "places.dependents": { "en": "Its failure would leave {n} {n:group/groups} without writes.", "zh": "它宕机后，{n} 个组将无法写入。" },
-  "places.none-depends": { "en": "All groups would survive its failure.", "zh": "它宕机后所有组都能继续服务。" },
-  "places.all-go-on": { "en": "All groups would remain available.", "zh": "所有组都能继续服务。" },
-  "places.stopped": { "en": "{n} {n:group/groups} would stop accepting writes, because too few eligible replicas would remain:", "zh": "{n} 个组剩余的可用副本不足，将无法写入：" },
-  "places.moved": { "en": "{n} {n:group/groups} would fail over to another replica.", "zh": "{n} 个组将故障转移到其他副本。" },
-  "places.alone": { "en": "{n} {n:group/groups} would continue, but could not lose another replica:", "zh": "{n} 个组能继续服务，但不能再失去任何副本：" },
   "places.more": { "en": "and {n} more", "zh": "另有 {n} 个" },
+  "places.quorum": {
+    "en": "The controllers would have no majority, so no failover would be possible.",
+    "zh": "Controller 将没有多数派，无法进行故障转移。"
+  },
+  "places.keep-messages": { "en": "All groups would keep their acknowledged messages.", "zh": "所有组都能保全已确认的消息。" },
+  "places.lose-messages": { "en": "{n} {n:group/groups} could lose acknowledged messages.", "zh": "{n} 个组可能丢失已确认的消息。" },
+  "places.messages-unknown": {
+    "en": "It is unknown whether {n} {n:group/groups} would keep {n:its/their} messages.",
+    "zh": "无法确定 {n} 个组能否保全消息。"
+  },
+  "places.keep-writes": { "en": "All groups would keep accepting writes.", "zh": "所有组都能继续写入。" },
+  "places.lose-writes": { "en": "{n} {n:group/groups} would accept no writes.", "zh": "{n} 个组将无法写入。" },
+  "places.writes-unknown": { "en": "It is unknown whether {n} {n:group/groups} would accept writes.", "zh": "无法确定 {n} 个组能否写入。" },
+  "places.stays": { "en": "The master of {group} stays here: {why}", "zh": "{group} 的 Master 仍留在该机器上：{why}" },
 
   "copy.copy": { "en": "Copy", "zh": "复制" },
   "copy.copied": { "en": "Copied", "zh": "已复制" },
@@ -297,13 +289,12 @@ export const TEXTS = {
   "events.replicas-removed": { "en": "replicas removed", "zh": "删除了副本" },
   "events.group-removed": { "en": "group removed", "zh": "删除了组" },
   "events.replica": { "en": "replica {id}", "zh": "副本 {id}" },
-  "events.drained": { "en": "{what} drained", "zh": "{what} 已排空" },
-  "events.undrained": { "en": "{what} undrained", "zh": "{what} 已取消排空" },
+  "events.drained": { "en": "{who} drained", "zh": "{who} 已排空" },
+  "events.undrained": { "en": "{who} undrained", "zh": "{who} 已取消排空" },
   "events.members": { "en": "controllers: {what}", "zh": "Controller 成员：{what}" },
-  "events.controller": { "en": "controller {id}", "zh": "Controller {id}" },
+  "events.controller": { "en": "controller {controller}", "zh": "Controller {controller}" },
   "events.asked": { "en": "{controller} served a request: {what}", "zh": "{controller} 已处理请求：{what}" },
-  "events.unclean": { "en": "UNCLEAN: messages may be lost.", "zh": "UNCLEAN：可能丢失消息。" },
-  "events.at": { "en": "{cause} from {address}", "zh": "{cause}，来自 {address}" },
+  "events.unclean": { "en": "Unclean election", "zh": "Unclean 选举" },
   "events.detection": { "en": "detection {time}", "zh": "发现故障 {time}" },
   "events.election": { "en": "election {time}", "zh": "选主 {time}" },
   "events.failed-sends": { "en": "sends that brokers saw fail: {sends}", "zh": "Broker 观察到 {sends} 次发送失败" },
@@ -312,14 +303,31 @@ export const TEXTS = {
   "events.loss-resolved": { "en": "loss closed: {what}", "zh": "丢失已处理：{what}" },
   "events.harmless": { "en": "harmless: {what}", "zh": "无害的截断：{what}" },
   "events.phase": { "en": "the group is {phase}", "zh": "该组{phase}" },
+  "events.paused": { "en": "elections paused for {terms}", "zh": "自动选主已暂停：{terms}" },
+  "events.resumed": { "en": "automatic elections resumed for {scope}", "zh": "{scope}的自动选主已恢复" },
+  "events.before-start": { "en": "time unknown", "zh": "时间未知" },
+  "events.down": { "en": "{who} went down", "zh": "{who} 失联" },
+  "events.up": { "en": "{who} returned", "zh": "{who} 已恢复" },
+  "events.became-unfit": { "en": "{who} became unfit", "zh": "{who} 状态异常" },
+  "events.became-fit": { "en": "{who} became fit again", "zh": "{who} 恢复正常" },
+  "events.replicas": { "en": "{n} more {n:replica/replicas}", "zh": "另外 {n} 个副本" },
+  "events.replicas-on": { "en": "{n} {n:replica/replicas} on {machine}", "zh": "{machine} 上的 {n} 个副本" },
+  "events.config": {
+    "en": "{controller} changed {key} from {valueBefore} to {value}",
+    "zh": "{controller} 把 {key} 从 {valueBefore} 改为 {value}"
+  },
+  "events.deleted": { "en": "{who} deleted unconsumed messages: {what}", "zh": "{who} 删除了未消费的消息：{what}" },
+  "events.until": { "en": "{scope}, until {time}", "zh": "{scope}，至 {time}" },
+  "events.until-because": { "en": "{scope}, until {time}: {reason}", "zh": "{scope}，至 {time}：{reason}" },
+  "events.this-group": { "en": "this group", "zh": "该组" },
+  "events.by": { "en": "{why}; by {author}", "zh": "{why}；操作人 {author}" },
+  "events.user-at": { "en": "{user} from {host}", "zh": "{user}（{host}）" },
+  "events.first": { "en": "first election", "zh": "首次选主" },
+
   "phase.adding": { "en": "being added", "zh": "正在加入" },
   "phase.serving": { "en": "serving", "zh": "正在服务" },
   "phase.retiring": { "en": "being retired", "zh": "正在下线" },
   "phase.retired": { "en": "retired", "zh": "已下线" },
-  "events.paused": { "en": "elections paused: {what}", "zh": "自动选主已暂停：{what}" },
-  "events.resumed": { "en": "automatic elections resumed", "zh": "自动选主已恢复" },
-  "events.all-resumed": { "en": "automatic elections of all groups resumed", "zh": "所有组的自动选主已恢复" },
-  "events.before-start": { "en": "before startup", "zh": "启动之前" },
 
   "time.ms": { "en": "{n} ms", "zh": "{n} 毫秒" },
   "time.s": { "en": "{n} s", "zh": "{n} 秒" },
@@ -341,8 +349,8 @@ export const TEXTS = {
     "zh": "会话已结束，该操作未执行。请登录后重试。"
   },
   "session.sign-out-failed": {
-    "en": "The sign-out failed, because the controller did not confirm it. You may still be signed in. Try again.",
-    "zh": "退出登录失败：Controller 未确认。您可能仍处于登录状态，请重试。"
+    "en": "The sign-out is not complete, because the controller has not confirmed it. Your session may still be valid. This page keeps trying, and shows no data.",
+    "zh": "退出登录尚未完成：Controller 没有确认，您的会话可能仍然有效。本页面会继续重试，并且不再显示数据。"
   },
   "session.sign-in-failed": { "en": "The controller did not respond. Try again.", "zh": "Controller 无响应，请重试。" },
   "session.untrusted-title": { "en": "This host is not trusted", "zh": "该主机不受信任" },
@@ -356,14 +364,16 @@ export const TEXTS = {
   },
   "session.untrusted-then": { "en": "Then reload this page.", "zh": "然后刷新本页面。" },
   "session.why": { "en": "Sign in to perform actions in the console.", "zh": "登录后可在本页面执行操作。" },
+  "session.role": { "en": "({role})", "zh": "（{role}）" },
+  "session.read-only": { "en": "({role}: actions need the operator role)", "zh": "（{role}：执行操作需要 operator 角色）" },
+  "session.signing-out": { "en": "Signing out…", "zh": "正在退出登录…" },
 
   "actions.done": { "en": "Done: {what}.", "zh": "已完成：{what}。" },
   "actions.uncertain": {
     "en": "The controller did not respond, so the outcome is unknown. Check the group list and the events.",
     "zh": "Controller 无响应，操作结果未知。请查看组列表和事件。"
   },
-  "actions.and-more": { "en": "{names} and {n} more", "zh": "{names} 等，另有 {n} 个" },
-  "actions.broker": { "en": "broker {id} of {group}", "zh": "{group} 的 Broker {id}" },
+  "actions.broker": { "en": "replica {id} of {group} ({address})", "zh": "{group} 的副本 {id}（{address}）" },
   "actions.elect-master": { "en": "Elect a master", "zh": "选举 Master" },
   "actions.elect-master-of": { "en": "Elect a master for {group}?", "zh": "为 {group} 选举 Master？" },
   "actions.elect-at-once": {
@@ -378,12 +388,10 @@ export const TEXTS = {
     "zh": "该副本在 SyncStateSet 中，拥有整个集合确认过的全部消息。"
   },
   "actions.elect-unclean": { "en": "Elect (unclean)", "zh": "选为 Master（unclean）" },
-  "actions.elect-lossy": { "en": "Elect and accept message loss", "zh": "选为 Master，接受丢消息" },
   "actions.elect-loses": {
-    "en": "This replica is NOT in the SyncStateSet {set}. Acknowledged messages that it lacks will be lost permanently.",
-    "zh": "该副本不在 SyncStateSet {set} 中，它缺少的已确认消息将永久丢失。"
+    "en": "The new master may lack acknowledged messages, which are then lost. If you can restart a member of the SyncStateSet, do that instead.",
+    "zh": "新 Master 可能缺少已确认的消息，这些消息会丢失。如果能重启 SyncStateSet 中的任一副本，请优先重启它。"
   },
-  "actions.elect-instead": { "en": "If you can restart a member of the SyncStateSet, do that instead.", "zh": "如果能恢复集合中的任一副本，请优先恢复它。" },
   "actions.wait-lease": {
     "en": "The old master may accept writes until its lease expires. The election may wait for that, at most {time}.",
     "zh": "旧 Master 在租约内可能仍在接受写入：选主可能要等到租约结束，最多 {time}。"
@@ -401,8 +409,8 @@ export const TEXTS = {
   "actions.drain": { "en": "Drain", "zh": "排空" },
   "actions.drain-who": { "en": "Drain {who}?", "zh": "排空 {who}？" },
   "actions.drain-master": {
-    "en": "The group switches over to another replica. Writes pause briefly, and no message is lost. If no replica can take over, this one remains the master.",
-    "zh": "该组会通过计划内切换改用其他副本：写入短暂停顿，不丢消息。如果没有副本能接管，它继续担任 Master。"
+    "en": "The group switches over to another replica. Writes pause briefly, and no message is lost.",
+    "zh": "该组会通过计划内切换改用其他副本：写入短暂停顿，不丢消息。"
   },
   "actions.drain-until": {
     "en": "A drained replica becomes master only if no other replica is eligible.",
@@ -411,28 +419,36 @@ export const TEXTS = {
   "actions.undrain": { "en": "Undrain", "zh": "取消排空" },
   "actions.undrain-who": { "en": "Undrain {who}?", "zh": "取消排空 {who}？" },
   "actions.undrain-what": {
-    "en": "The replica can become master again. Undraining does not start a switchover.",
-    "zh": "它可以和其他副本一样重新成为 Master。此操作不会把 Master 切回来。"
+    "en": "{n} drained {n:replica/replicas} can become master again. Undraining does not start a switchover.",
+    "zh": "{n} 个已排空的副本可以重新成为 Master。此操作不会把 Master 切回来。"
   },
-  "actions.undrain-machine": {
-    "en": "The {n} {n:replica/replicas} on this machine can become master again. Undraining does not start a switchover.",
-    "zh": "它上面的 {n} 个副本可以重新成为 Master。此操作不会把 Master 切回来。"
+  "actions.not-current": { "en": "the page has no current data", "zh": "页面没有最新数据" },
+  "actions.drain-stays": { "en": "No switchover is possible now, so this replica stays the master.", "zh": "目前无法进行计划内切换，该副本仍是 Master。" },
+  "actions.drain-moving": {
+    "en": "{n} {n:master/masters} will be switched over, one at a time: writes pause briefly, and no message is lost. The drain continues if you close this page.",
+    "zh": "{n} 个 Master 会逐个进行计划内切换：写入短暂停顿，不丢消息。关闭本页面后仍会继续。"
   },
-  "actions.why-master": { "en": "Why still master?", "zh": "为何仍是 Master？" },
-  "actions.drain-machine": {
-    "en": "This machine has {n} {n:replica/replicas}. A drained replica becomes master only if no other replica is eligible.",
-    "zh": "该机器上有 {n} 个副本。在取消排空之前，只有其他副本都不能担任时它们才会成为 Master。"
+  "actions.drain-staying": { "en": "{n} {n:master/masters} will stay on this machine:", "zh": "{n} 个 Master 会留在该机器上：" },
+  "actions.all-groups": { "en": "all groups", "zh": "所有组" },
+  "actions.pause": { "en": "Pause elections", "zh": "暂停选主" },
+  "actions.pause-of": { "en": "Pause the automatic elections of {scope}?", "zh": "暂停自动选主（{scope}）？" },
+  "actions.pause-what": {
+    "en": "A master that fails is not replaced until the pause ends, so its group accepts no writes. You can still elect or switch over by hand.",
+    "zh": "暂停期间，发生故障的 Master 不会被替换，该组将无法写入。仍然可以手动选主或进行计划内切换。"
   },
-  "actions.drain-one-master": {
-    "en": "1 replica is a master. Its group switches over: writes pause briefly, and no message is lost. The drain continues if you close this page.",
-    "zh": "其中 1 个是 Master，该组会进行计划内切换：写入短暂停顿，不丢消息。关闭本页面后仍会继续。"
-  },
-  "actions.drain-masters": {
-    "en": "{n} replicas are masters. Their groups switch over one at a time: writes pause briefly, and no message is lost. The drain continues if you close this page.",
-    "zh": "其中 {n} 个是 Master，各组会逐个进行计划内切换：写入短暂停顿，不丢消息。关闭本页面后仍会继续。"
-  },
-  "actions.stuck": {
-    "en": "No replica on another machine can take over now: {names}. The master of each stays on this machine until a replica can.",
-    "zh": "以下组目前在其他机器上没有副本能接管：{names}。在有副本能接管之前，它们留在原处。"
-  }
+  "actions.pause-length": { "en": "Duration", "zh": "时长" },
+  "actions.pause-reason": { "en": "Reason (optional)", "zh": "原因（可选）" },
+  "actions.resume": { "en": "Resume elections", "zh": "恢复选主" },
+  "actions.resume-of": { "en": "Resume the automatic elections of {scope}?", "zh": "恢复自动选主（{scope}）？" },
+  "actions.resume-what": { "en": "A master that has failed meanwhile is replaced immediately.", "zh": "在此期间发生故障的 Master 会立即被替换。" },
+
+  "risks.title": { "en": "Risks", "zh": "风险" },
+  "risks.count": { "en": "{n} {n:kind/kinds} of risk", "zh": "{n} 类风险" },
+  "risks.groups": { "en": "{n} {n:group/groups} {n:has/have} such a risk", "zh": "{n} 个组有此类风险" },
+
+  "failure.crash": { "en": "A crash", "zh": "进程崩溃" },
+  "failure.power-cut": { "en": "A power cut", "zh": "断电" },
+  "failure.lost-disk": { "en": "A lost disk", "zh": "磁盘损毁" },
+  "failure.lost-machine": { "en": "A lost machine", "zh": "机器损毁" },
+  "failure.lost-zone": { "en": "A lost zone", "zh": "可用区故障" }
 };

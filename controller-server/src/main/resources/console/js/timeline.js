@@ -1,13 +1,14 @@
 import { groupLink } from './address.js';
-import { element } from './dom.js';
-import { phaseOf, timing, zonedTime } from './format.js';
-import { causeOf, text } from './language.js';
-import { keyOf, nameOf } from './model.js';
-import { translate } from './translate.js';
+import { element, update } from './dom.js';
+import { count, phaseOf, time, timing, zonedTime } from './format.js';
+import { text } from './language.js';
+import { said } from './translate.js';
 
-const MAX_SHOWN = 200;
-const PLANNED = ['FIRST', 'OPERATOR', 'MASTER_RESIGNED'];
 const TIMINGS = { detectionMs: 'events.detection', durationMs: 'events.election', writesPausedMs: 'events.write-pause' };
+const LOSS_TONES = { NONE: 'ok', POSSIBLE: 'warn', LOST: 'bad' };
+
+/** Observations of a master that has failed, whoever then asked for the election. */
+const FAILURES = ['EXITED', 'HUNG', 'EXITED_OR_HUNG', 'CONNECTIONS_CLOSED', 'NO_HEARTBEAT', 'UNREACHABLE', 'NEVER_HEARD'];
 
 const FATES = {
   MASTER_DEAD: 'events.failed',
@@ -18,127 +19,99 @@ const FATES = {
   MASTER_UNFIT: 'events.unfit',
 };
 
-function masterChange({ masterBefore, master, causeCode }, name) {
-  const result = master === null ? text('events.no-master') : text('events.master', { who: name(master) });
-  const fate = FATES[causeCode] ?? (masterBefore === master ? null : 'events.replaced');
-  return masterBefore !== null && fate ? text(fate, { who: name(masterBefore), result }) : result;
+/** The sentence and the tone of each kind that needs nothing more. */
+const KINDS = {
+  leader_changed: ['events.leader'],
+  replicas_removed: ['events.replicas-removed', 'warn'],
+  group_removed: ['events.group-removed', 'warn'],
+  replica_drained: ['events.drained'],
+  replica_undrained: ['events.undrained'],
+  replica_down: ['events.down', 'warn'],
+  replica_up: ['events.up'],
+  replica_unfit: ['events.became-unfit', 'warn'],
+  replica_fit: ['events.became-fit'],
+  controller_drained: ['events.drained'],
+  controller_undrained: ['events.undrained'],
+  controller_down: ['events.down', 'warn'],
+  controller_up: ['events.up'],
+  members_changed: ['events.members'],
+  config_changed: ['events.config'],
+  operator_asked: ['events.asked'],
+  messages_lost: ['events.lost', 'bad'],
+  messages_deleted: ['events.deleted', 'bad'],
+  loss_resolved: ['events.loss-resolved'],
+  tail_truncated: ['events.harmless'],
+  elections_paused: ['events.paused', 'warn'],
+  elections_resumed: ['events.resumed'],
+  phase_changed: ['events.phase'],
+};
+
+/** Names a replica by the address that it had then. */
+const nameOf = (event, id) => event.addresses?.[id] ?? text('events.replica', { id });
+
+function fateOf({ observed, causeCode, masterBefore, master }) {
+  if (masterBefore === null) return null;
+  if (causeCode !== 'MASTER_RESTARTED' && FAILURES.includes(observed?.code)) return 'events.failed';
+  return FATES[causeCode] ?? (masterBefore === master ? null : 'events.replaced');
 }
 
-function setChange({ setBefore, set }, name) {
-  const onlyIn = (ids, others) => ids.filter((id) => !others.includes(id)).map(name).join(', ');
-  const changes = [['events.left', onlyIn(setBefore, set)], ['events.joined', onlyIn(set, setBefore)]];
+function masterChange(event) {
+  const result = event.master === null ? text('events.no-master') : text('events.master', { who: nameOf(event, event.master) });
+  return fateOf(event) ? text(fateOf(event), { who: nameOf(event, event.masterBefore), result }) : result;
+}
+
+function setChange(event) {
+  const { syncStateSetBefore: before, syncStateSet: after } = event;
+  const onlyIn = (ids, others) => ids.filter((id) => !others.includes(id)).map((id) => nameOf(event, id)).join(', ');
+  const changes = [['events.left', onlyIn(before, after)], ['events.joined', onlyIn(after, before)]];
   return changes.filter(([, who]) => who).map(([key, who]) => text(key, { who })).join('; ') || text('events.same-set');
 }
 
-/** What an event says: [text, tone]. Its group, if that still exists, has the addresses. */
-function told(event, group) {
-  const name = (id) => nameOf(group, id) ?? text('events.replica', { id });
-  switch (event.kind) {
-    case 'leader_changed':
-      return [text('events.leader', event), ''];
-    case 'master_changed':
-      return [masterChange(event, name), event.master === null ? 'bad' : ''];
-    case 'sync_state_set_changed':
-      return [setChange(event, name), event.set.length < event.setBefore.length ? 'warn' : ''];
-    case 'replicas_removed':
-      return [text('events.replicas-removed'), 'warn'];
-    case 'group_removed':
-      return [text('events.group-removed'), 'warn'];
-    case 'replica_drained':
-      return [text('events.drained', { what: event.what || name(event.replica) }), ''];
-    case 'replica_undrained':
-      return [text('events.undrained', { what: event.what || name(event.replica) }), ''];
-    case 'members_changed':
-      return [text('events.members', event), ''];
-    case 'config_changed':
-      return [`${event.controller}: ${event.configKey} ${event.valueBefore} → ${event.value}`, ''];
-    case 'controller_drained':
-      return [text('events.drained', { what: text('events.controller', { id: event.controller }) }), ''];
-    case 'controller_undrained':
-      return [text('events.undrained', { what: text('events.controller', { id: event.controller }) }), ''];
-    case 'operator_asked':
-      return [text('events.asked', event), ''];
-    case 'messages_lost':
-      return [text('events.lost', event), 'bad'];
-    case 'loss_resolved':
-      return [text('events.loss-resolved', event), ''];
-    case 'tail_truncated':
-      return [text('events.harmless', event), ''];
-    case 'elections_paused':
-      return [text('events.paused', event), 'warn'];
-    case 'phase_changed':
-      return [text('events.phase', { phase: phaseOf(event.what) }), ''];
-    case 'elections_resumed':
-      return [text(event.name ? 'events.resumed' : 'events.all-resumed'), ''];
-    default:
-      return [event.kind, ''];
-  }
+function subjectOf(event) {
+  if (event.replica) return nameOf(event, event.replica);
+  if (event.count) return text(event.machine ? 'events.replicas-on' : 'events.replicas', { n: count(event.count), machine: event.machine });
+  return event.event.startsWith('controller') ? text('events.controller', event) : event.what;
 }
 
-function item(event, group, namesGroups) {
-  const [what, tone] = told({ ...event, what: translate(event.what ?? '') }, group);
-  const plain = causeOf(event);
-  const cause = event.askedBy ? text('events.at', { cause: plain, address: event.askedBy }) : plain;
-  const why = event.unclean ? `${text('events.unclean')} ${cause}` : cause;
-  const timings = Object.entries(TIMINGS).filter(([field]) => event[field] !== undefined)
+/** Returns what an event says, and its tone. */
+function sentenceOf(event) {
+  const { event: kind, values = {} } = event;
+  if (kind === 'master_changed') return [masterChange(event), event.master === null || event.unclean ? 'bad' : ''];
+  if (kind === 'sync_state_set_changed') return [setChange(event), event.syncStateSet.length < event.syncStateSetBefore.length ? 'warn' : ''];
+  if (!KINDS[kind]) return [event.what ?? kind, ''];
+  const [key, tone = ''] = KINDS[kind];
+  const scope = text(event.group ? 'events.this-group' : 'actions.all-groups');
+  const who = subjectOf(event);
+  // An event of an earlier release has no values.
+  const code = Object.keys(values).length > 0 ? values.action ?? kind : '';
+  const what = said(values.action ? 'ACTION' : 'EVENT', { code, values: { ...values, who }, text: event.what });
+  const terms = values.until ? text(values.reason ? 'events.until-because' : 'events.until', { ...values, scope, time: time(Number(values.until)) }) : what;
+  return [text(key, { ...event, who, what, scope, terms, phase: phaseOf(event.what) }), tone];
+}
+
+/** What was observed, or else the cause, and the operator who asked for it. */
+export function causeOf({ observed, causeCode, cause, values, user, sourceHost }) {
+  const why = observed ? said('OBSERVED', observed) : said('CAUSE', { code: causeCode, values, text: causeCode === 'FIRST' ? text('events.first') : cause });
+  const author = user && sourceHost ? text('events.user-at', { user, host: sourceHost }) : user || sourceHost;
+  return author ? text('events.by', { why, author }) : why;
+}
+
+function itemOf(event, namesGroups) {
+  const [what, tone] = sentenceOf(event);
+  const { loss, unclean, failedSends, inputs } = event;
+  const timings = Object.entries(TIMINGS).filter(([field]) => Number.isInteger(event[field]))
     .map(([field, label]) => element('span', {}, text(label, { time: timing(event[field]) })));
-  if (event.failedSends) timings.push(element('span', { class: 'bad' }, text('events.failed-sends', { sends: event.failedSends })));
-  const failover = event.kind === 'master_changed' && !PLANNED.includes(event.causeCode);
-  const inputs = event.inputs ?? [];
-  return element('li', { class: failover ? 'failover' : '', 'data-kind': event.kind, 'data-key': event.key },
-    element('time', { datetime: event.at ? new Date(event.at).toISOString() : '' }, zonedTime(event.at)),
-    namesGroups && event.name ? groupLink(event) : null,
-    element('div', { class: `what ${event.unclean ? 'bad' : tone}` }, what),
-    timings.length === 0 ? null : element('div', { class: 'timings' }, ...timings),
-    inputs.length === 0 ? element('div', { class: 'why' }, why) : element('details', { class: 'why' },
-      element('summary', {}, why), element('ul', {}, ...inputs.map((input) => element('li', {}, input)))));
+  const isFailover = event.event === 'master_changed' && ![null, 'events.replaced', 'events.resigned'].includes(fateOf(event));
+  return element('li', { class: isFailover ? 'failover' : '', 'data-kind': event.event, 'data-key': event.id },
+    element('time', { datetime: event.time ?? '' }, event.time ? zonedTime(event.time) : text('events.before-start')),
+    namesGroups && event.group && groupLink(event),
+    element('div', { class: `what ${tone}` }, what),
+    element('div', { class: 'timings' }, timings, failedSends > 0 && element('span', { class: 'bad' }, text('events.failed-sends', { sends: failedSends }))),
+    unclean && element('div', { class: 'bad' }, text('events.unclean')),
+    loss && element('div', { class: `loss ${LOSS_TONES[loss.verdict]}` }, said('LOSS', { code: `${loss.verdict}_${loss.reason}`, values: loss, text: loss.text })),
+    inputs.length === 0 ? element('div', { class: 'why' }, causeOf(event)) : element('details', { class: 'why' },
+      element('summary', {}, causeOf(event)), element('ul', {}, inputs.map((input) => element('li', {}, input)))));
 }
 
-/** Events, the newest first. */
-export class Timeline {
-  #list;
-  #model;
-  #namesGroups;
-  #loaded = '';
-
-  constructor(list, model, { namesGroups }) {
-    this.#list = list;
-    this.#model = model;
-    this.#namesGroups = namesGroups;
-  }
-
-  #item(event) {
-    return item(event, this.#model.groups.get(keyOf(event)), this.#namesGroups);
-  }
-
-  /** Replaces the events. An unchanged list stays as it is, with its expanded entries. */
-  load(history) {
-    const shown = history.slice(-MAX_SHOWN).reverse();
-    const loaded = document.documentElement.lang + JSON.stringify(shown);
-    if (loaded === this.#loaded) return;
-    this.#loaded = loaded;
-    this.#list.replaceChildren(...shown.map((event) => this.#item(event)));
-  }
-
-  amend(event) {
-    this.#loaded = '';
-    this.#shown(event)?.replaceWith(this.#item(event));
-  }
-
-  /** Words the events of changed groups again: an event can arrive before its group's new replica. */
-  rename(history, changedKeys) {
-    history.slice(-MAX_SHOWN).filter((event) => changedKeys.has(keyOf(event))).forEach((event) => {
-      this.#shown(event)?.querySelector('.what').replaceWith(this.#item(event).querySelector('.what'));
-    });
-  }
-
-  #shown(event) {
-    return [...this.#list.children].find(({ dataset }) => dataset.key === event.key && dataset.kind === event.kind);
-  }
-
-  add(event) {
-    this.#loaded = '';
-    this.#list.prepend(this.#item(event));
-    if (this.#list.children.length > MAX_SHOWN) this.#list.lastElementChild.remove();
-  }
-}
+/** Shows events, the newest first. */
+export const showEvents = (list, events, namesGroups) => update(list, events.map((event) => itemOf(event, namesGroups)).reverse());

@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
  * Explains what is wrong with a group, and what to do. Nothing here says how long ago something was: what a page shows
  * must not change while nothing happens.
  */
-final class ProblemWords {
+public final class ProblemWords {
     private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[A-Za-z0-9._/:@%+=-]+");
     private static final String RUNBOOKS = "/runbooks/";
 
@@ -47,7 +47,7 @@ final class ProblemWords {
     private final String name;
 
     /** Lists the values of {@code MentionedReplica.state}. The names are codes that users rely on. */
-    enum Mention {
+    public enum Mention {
         DOWN("down"),
         STARTING("starting"),
         ALIVE("alive"),

@@ -90,7 +90,7 @@ final class GroupPage {
                                                 election(
                                                         group,
                                                         group.getAssessment().getOpenElection(),
-                                                        Reason.getDefaultInstance()),
+                                                        group.getTroubleReason()),
                                         "replicas",
                                                 Fields.lazily(
                                                         group.getReplicasList(), replica -> actions(group, replica))),

@@ -4,29 +4,35 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.controller.decide.RiskKind;
 import io.mqcontroller.controller.history.EventCause;
+import io.mqcontroller.controller.history.FailoverLosses;
+import io.mqcontroller.controller.history.OperatorAction;
+import io.mqcontroller.controller.reports.ProblemWords;
 import io.mqcontroller.controller.reports.StepKind;
-import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Explanation.Why;
+import io.mqcontroller.controller.state.GroupCondition;
 import io.mqcontroller.controller.state.GroupProblem.Effect;
 import io.mqcontroller.controller.state.GroupProblem.Reason;
 import io.mqcontroller.controller.state.MessageLoss;
+import io.mqcontroller.controller.state.Observed;
+import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.controller.state.Survival;
-import io.mqcontroller.controller.state.Truncation;
+import io.mqcontroller.controller.state.Unfitness;
+import io.mqcontroller.proto.controller.EventKind;
 import io.mqcontroller.raft.node.MemberState;
 import io.mqcontroller.server.http.Health;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,80 +66,84 @@ class TextsTest {
     }
 
     @Test
-    void eachCauseOfAnEventIsTranslatedByItsCode() throws IOException {
-        table("js/said.js").forEach((language, said) -> {
-            for (EventCause code : EventCause.values()) {
-                String cause = "CAUSE_" + code;
-                assertFalse(said.getOrDefault(cause, "").isBlank(), cause + " in " + language);
-            }
+    void eachCodeOfTheControllersHasAChineseText() throws IOException {
+        Map<String, Set<String>> codes = new TreeMap<>();
+        codes.put("ACTION", names(OperatorAction.values()));
+        codes.put("CAUSE", names(EventCause.values()));
+        codes.put("CONSOLE", names(ConsoleMessage.values()));
+        codes.put("FAILURE", names(Survival.Failure.values()));
+        codes.put("LOSS_STATE", names(MessageLoss.State.values()));
+        codes.put("OBSERVED", names(Observed.values()));
+        codes.put("OBSTACLE", names(Survival.Obstacle.values()));
+        codes.put("PROBLEM", names(Reason.values()));
+        codes.put("REFUSAL", names(Refusal.values()));
+        codes.put("REPLICA", names(ProblemWords.Mention.values()));
+        codes.put("RISK", names(RiskKind.values()));
+        codes.put("STEP", names(StepKind.values()));
+        codes.put("UNFIT", names(Unfitness.Code.values()));
+        codes.put("WHY", names(Why.values()));
+        // These two risks have no remedy, and the page words these two headlines itself.
+        codes.put("REMEDY", names(RiskKind.values(), RiskKind.CLIENT_PAUSE, RiskKind.CLIENT_PAUSE_UNKNOWN));
+        Set<String> summaries = names(Effect.values(), Effect.LOST_MESSAGES, Effect.NO_FAILOVER);
+        summaries.add("ALL_WELL");
+        codes.put("SUMMARY", summaries);
+
+        SortedMap<String, Map<String, String>> said = table("js/said.js");
+        codes.forEach((family, names) -> {
+            names.removeAll(said.get(family).keySet());
+            assertEquals(Set.of(), names, "codes of " + family + " that said.js lacks");
+        });
+        for (FailoverLosses.Reason reason : FailoverLosses.Reason.values()) {
+            assertTrue(said.get("LOSS").keySet().stream().anyMatch(code -> code.endsWith("_" + reason)), reason.name());
+        }
+        Health.ready(List.of(), () -> null, () -> MemberState.VOTER, () -> false, () -> false, FOLDER)
+                .forEach(check ->
+                        assertTrue(said.get("CHECK").containsKey(check.name().toUpperCase(Locale.ROOT)), check.name()));
+    }
+
+    @Test
+    void theChineseTextsAreChineseAndNameOnlyKnownFormats() throws IOException {
+        SortedMap<String, Map<String, String>> said = table("js/said.js");
+        Set<String> formats = new TreeSet<>(List.of("bytes", "duration", "time", "timing"));
+        formats.addAll(said.keySet());
+        said.values().stream().flatMap(family -> family.values().stream()).forEach(text -> {
+            assertFalse(found(Pattern.compile("\\p{IsHan}"), text).isEmpty(), text);
+            assertTrue(formats.containsAll(found(Pattern.compile("\\|(\\w+)}"), text)), text);
         });
     }
 
     @Test
-    void eachProblemAndReasonAndWhatToDoIsTranslated() throws IOException {
-        Set<String> codes = Stream.of(Reason.values(), Effect.values(), StepKind.values())
-                .flatMap(Stream::of)
-                .map(Enum::name)
-                .collect(Collectors.toCollection(TreeSet::new));
-        Stream.of(Why.values()).forEach(why -> codes.add("WHY_" + why));
-        Stream.of(Survival.Failure.values()).forEach(failure -> codes.add("FAILURE_" + failure));
-        Stream.of(Survival.Obstacle.values()).forEach(obstacle -> codes.add("OBSTACLE_" + obstacle));
-        // The page words these two headlines itself.
-        codes.removeAll(Set.of(Effect.LOST_MESSAGES.name(), Effect.NO_FAILOVER.name()));
-        Health.ready(List.of(), () -> null, () -> MemberState.VOTER, () -> false, () -> false, FOLDER)
-                .forEach(check -> codes.add("CHECK_" + check.name()));
-        codes.removeAll(table("js/said.js").get("zh").keySet());
-        assertEquals(Set.of(), codes);
-    }
-
-    @Test
-    void aPhraseKeepsItsValuesInEachLanguage() throws IOException {
-        table("js/phrases.js")
-                .values()
-                .forEach(phrases ->
-                        phrases.forEach((template, wording) -> assertEquals(holesOf(template), holesOf(wording))));
-    }
-
-    /** The page recognizes these sentences by their words, so a rewording must reach its templates. */
-    @Test
-    void eachSentenceOfALossHasATemplate() throws IOException {
-        Set<String> templates = table("js/phrases.js").get("zh").keySet();
-        for (MessageLoss.State state : MessageLoss.State.values()) {
-            for (int n = 0; n < 3; n++) {
-                Optional<MessageLoss.Estimate> estimate = Optional.of(new MessageLoss.Estimate(2, n, false));
-                Truncation tail = new Truncation(
-                        "t",
-                        "",
-                        1,
-                        0,
-                        1,
-                        1,
-                        n,
-                        2048,
-                        0,
-                        0,
-                        1,
-                        1,
-                        List.of(),
-                        0,
-                        Truncation.Acknowledged.POSSIBLE,
-                        Truncation.State.OPEN,
-                        n / 2,
-                        "");
-                for (Optional<Truncation> counted : List.of(Optional.of(tail), Optional.<Truncation>empty())) {
-                    String sentence = new MessageLoss(new BrokerId(1), state, 1, estimate, counted).text();
-                    assertTrue(matches(templates, sentence), sentence);
-                }
-            }
+    void thePageKnowsEachConditionInTheLeadersOrderAndWords() throws IOException {
+        assertEquals(
+                Stream.of(GroupCondition.values()).map(GroupCondition::code).toList(),
+                Pattern.compile("label: 'state\\.(\\w+)'")
+                        .matcher(read("js/model.js"))
+                        .results()
+                        .map(match -> match.group(1))
+                        .toList());
+        SortedMap<String, Map<String, String>> texts = table("js/texts.js");
+        for (GroupCondition condition : GroupCondition.values()) {
+            assertEquals(
+                    condition.word(), texts.get("state." + condition.code()).get("en"));
         }
     }
 
-    private static boolean matches(Set<String> templates, String sentence) {
-        return templates.stream().anyMatch(template -> {
-            Matcher match = Pattern.compile(Pattern.quote(template).replaceAll("\\{(\\w+)}", "\\\\E(?<$1>.+?)\\\\Q"))
-                    .matcher(sentence);
-            return match.matches() && (!template.contains("{phrase}") || matches(templates, match.group("phrase")));
-        });
+    @Test
+    void thePageKnowsEachKindOfEventAndWhichObservationsAreFailures() {
+        String script = read("js/timeline.js");
+        Set<String> kinds = names(EventKind.values(), EventKind.EVENT_KIND_UNSPECIFIED, EventKind.UNRECOGNIZED);
+        kinds.removeIf(kind -> script.contains(kind.toLowerCase(Locale.ROOT)));
+        assertEquals(Set.of(), kinds);
+        for (Observed observed : Observed.values()) {
+            assertEquals(Observed.isFailure(observed.name()), script.contains("'" + observed + "'"), observed.name());
+        }
+    }
+
+    private static Set<String> names(Enum<?>[] all, Enum<?>... except) {
+        return Stream.of(all)
+                .filter(code -> !List.of(except).contains(code))
+                .map(Enum::name)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     @Test
@@ -159,7 +169,7 @@ class TextsTest {
     /** The scripts without their comments, and without the tables of texts. */
     private static List<String> scripts() {
         return ConsoleFiles.NAMES.stream()
-                .filter(name -> name.startsWith("js/") && !name.matches("js/(texts|said|phrases)\\.js"))
+                .filter(name -> name.startsWith("js/") && !name.matches("js/(texts|said)\\.js"))
                 .map(name -> COMMENT.matcher(read(name)).replaceAll(""))
                 .toList();
     }

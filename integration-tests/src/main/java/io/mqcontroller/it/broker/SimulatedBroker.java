@@ -39,11 +39,16 @@ public final class SimulatedBroker implements AutoCloseable {
     public record RoleNotice(long master, int masterEpoch, int setEpoch) {}
 
     public SimulatedBroker(String cluster, String group, long id) {
+        this(cluster, group, id, "127.0.0.1");
+    }
+
+    /** @param host any loopback address, so that one machine can stand for several */
+    public SimulatedBroker(String cluster, String group, long id, String host) {
         this.cluster = cluster;
         this.group = group;
         this.id = id;
         try {
-            listener = new ServerSocket(Ports.free(), 50, InetAddress.getLoopbackAddress());
+            listener = new ServerSocket(Ports.free(), 50, InetAddress.ofLiteral(host));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -55,7 +60,7 @@ public final class SimulatedBroker implements AutoCloseable {
     }
 
     public String address() {
-        return "127.0.0.1:" + listener.getLocalPort();
+        return listener.getInetAddress().getHostAddress() + ":" + listener.getLocalPort();
     }
 
     /** How long this broker may be silent before it counts as dead. */

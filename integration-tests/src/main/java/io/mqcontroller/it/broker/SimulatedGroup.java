@@ -7,6 +7,7 @@ import io.mqcontroller.it.process.Patience;
 import io.mqcontroller.it.remoting.Answer;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -21,14 +22,20 @@ import org.awaitility.core.ConditionTimeoutException;
 public final class SimulatedGroup implements AutoCloseable {
     public static final String CLUSTER = "C";
 
+    private static final String LOCAL = "127.0.0.1";
     private static final AtomicInteger GROUPS = new AtomicInteger();
 
     private final ControllerCluster controllers;
-    private final String name = "g" + GROUPS.incrementAndGet();
+    private final String name;
     private final ControllerClient client;
     private final SortedMap<Long, SimulatedBroker> brokers = new TreeMap<>();
 
     public SimulatedGroup(ControllerCluster controllers) throws IOException {
+        this(controllers, "g" + GROUPS.incrementAndGet());
+    }
+
+    public SimulatedGroup(ControllerCluster controllers, String name) throws IOException {
+        this.name = name;
         this.controllers = controllers;
         client = controllers.connectToLeader();
     }
@@ -40,27 +47,34 @@ public final class SimulatedGroup implements AutoCloseable {
 
     public static SimulatedGroup healthy(ControllerCluster controllers, int replicas, long timeoutMs)
             throws IOException {
-        SimulatedGroup group = new SimulatedGroup(controllers);
-        for (long id = 1; id <= replicas; id++) {
-            group.join(id)
+        return new SimulatedGroup(controllers).start(Collections.nCopies(replicas, LOCAL), timeoutMs);
+    }
+
+    /** Makes this new group healthy, with one replica on each of these loopback addresses. */
+    public SimulatedGroup start(List<String> hosts, long timeoutMs) throws IOException {
+        for (int id = 1; id <= hosts.size(); id++) {
+            join(id, hosts.get(id - 1))
                     .timingOutAfter(timeoutMs)
                     .beatTo(controllers.awaitLeader().address());
-            group.awaitAlive(id);
+            awaitAlive((long) id);
             if (id == 1) {
-                group.expect(0, group.client.elect(CLUSTER, group.name, 1, false));
+                expect(0, client.elect(CLUSTER, name, 1, false));
             }
         }
-        if (replicas > 1) {
-            GroupView view = group.view();
-            group.expect(
-                    0, group.client.alter(group.name, 1, view.masterEpoch(), group.brokers.keySet(), view.setEpoch()));
+        if (hosts.size() > 1) {
+            GroupView view = view();
+            expect(0, client.alter(name, 1, view.masterEpoch(), brokers.keySet(), view.setEpoch()));
         }
-        return group;
+        return this;
     }
 
     /** Takes an id for a new replica and registers it; no heartbeat yet. */
     public SimulatedBroker join(long id) throws IOException {
-        SimulatedBroker broker = new SimulatedBroker(CLUSTER, name, id);
+        return join(id, LOCAL);
+    }
+
+    private SimulatedBroker join(long id, String host) throws IOException {
+        SimulatedBroker broker = new SimulatedBroker(CLUSTER, name, id, host);
         brokers.put(id, broker);
         expect(0, client.applyBrokerId(CLUSTER, name, id, broker.address() + ";1"));
         expect(0, client.register(CLUSTER, name, id, broker.address()));

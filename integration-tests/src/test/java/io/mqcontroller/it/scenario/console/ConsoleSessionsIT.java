@@ -18,10 +18,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -33,11 +31,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.WebDriver;
-import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WindowType;
 
 /** Tests the end of the console's sessions in Chromium, over HTTPS, from another host than the controller's. */
-@NullMarked
 @Tag("network")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ConsoleSessionsIT {
@@ -51,6 +47,7 @@ class ConsoleSessionsIT {
     private ControllerCluster controllers;
     private ControllerNode node;
     private Browser browser;
+    private ConsolePage page;
     private Path users;
     private String address;
 
@@ -85,6 +82,7 @@ class ConsoleSessionsIT {
         address = "https://" + node.host().at(node.httpPort()) + "/";
         Browser.trust(folder, tls.resolve("ca/cert.pem"));
         browser = Browser.open(folder, "about:blank");
+        page = new ConsolePage(browser);
     }
 
     @AfterAll
@@ -106,8 +104,8 @@ class ConsoleSessionsIT {
     @AfterEach
     void leave() {
         browser.setOffline(false);
+        browser.block();
         browser.driver().get("about:blank");
-        await("body", "", true);
         assertEquals(List.of(), browser.complaints());
     }
 
@@ -121,14 +119,17 @@ class ConsoleSessionsIT {
             awaitSignInForm();
             driver.switchTo().window(first);
             signIn("alice");
-            // The second sign-in replaces the cookie, so no later request names the first session.
+            // The sign-in reaches the other tab too.
             driver.switchTo().window(second);
-            signIn("alice");
+            page.await("#canvas", GROUP);
+            page.go("machines");
+            page.begin("drain-machine-" + network.hub().address());
+            driver.switchTo().window(first);
 
             browser.click("#sign-out");
 
             awaitSignInForm();
-            driver.switchTo().window(first);
+            driver.switchTo().window(second);
             awaitSignInForm();
         } finally {
             driver.switchTo().window(second).close();
@@ -137,44 +138,63 @@ class ConsoleSessionsIT {
     }
 
     @Test
-    void aFailedSignOutSaysSoAndCanBeRepeated() {
+    void aSignOutWithoutANetworkDropsTheDataSaysSoAndIsCompletedLater() {
         signIn("alice");
         browser.setOffline(true);
 
         browser.click("#sign-out");
 
-        await("#session-problem", "The sign-out failed", false);
-        assertEquals("Sign out", browser.text("#session"));
+        page.await("#session-problem", "The sign-out is not complete");
+        assertNoData();
+        // Only the reloaded page can reach the controller with its sign-out.
+        browser.block("*/api/v1/session");
         browser.setOffline(false);
-        browser.click("#sign-out");
+        browser.driver().navigate().refresh();
+        page.await("#session-problem", "The sign-out is not complete");
+        assertNoData();
+        browser.block();
         awaitSignInForm();
     }
 
     @Test
     void anActionWithoutASessionAsksForASignIn() {
         signIn("alice");
-        browser.evaluate("location.hash = '#/machines'");
-        await("[data-action^=drain-machine]", "Drain", true);
-        browser.click("[data-action^=drain-machine]");
-        // The stream stays open, so only the response to the action can tell the page.
+        page.go("machines");
+        page.begin("drain-machine-" + network.hub().address());
+        // Without polls, only the response to the action can tell the page.
+        browser.block("*/api/v1/state*");
+        page.await("#stale", "No update since");
         browser.clearCookies();
 
-        browser.click("dialog[open]:last-of-type button.main");
+        page.confirm();
 
+        browser.block();
         awaitSignInForm();
-        await("#entrance", "the action was not performed", false);
-        signIn("alice");
-        await("[data-action^=drain-machine]", "Drain", true);
+        page.await("#entrance", "the action was not performed");
+        page.signIn("alice", "of-alice");
+        page.await("[data-action^=drain-machine]", "Drain");
     }
 
     @Test
-    void anIdleSessionExpiresWhileItsStreamIsOpen() throws IOException {
+    void aRestartOfTheControllerEndsTheSession() {
+        signIn("alice");
+
+        node.process().terminate(30);
+        controllers.start(node);
+
+        awaitSignInForm();
+        assertEquals("Sign in", page.visible("button, #stale, #overview"));
+        signIn("alice");
+    }
+
+    @Test
+    void anIdleSessionExpiresWhileItsPagePolls() throws IOException {
         signIn("alice");
 
         clock.advance(Duration.ofMinutes(31));
 
         awaitSignInForm();
-        await("#entrance", "Your session has ended", false);
+        page.await("#entrance", "Your session has ended");
     }
 
     @ParameterizedTest
@@ -194,7 +214,7 @@ class ConsoleSessionsIT {
     }
 
     @Test
-    void anUntrustedHostIsToldItsAddressAndLosesTheStreamWithTheTrust(@TempDir Path folder) {
+    void anUntrustedHostIsToldItsAddressAndLosesTheDataWithTheTrust(@TempDir Path folder) {
         try (ControllerCluster byDefault = new ControllerCluster(
                 ControllerKind.OURS, 1, network.hostForEach(), folder, ControllerCluster.LONG_TIMEOUTS)) {
             byDefault.configure(
@@ -205,21 +225,21 @@ class ConsoleSessionsIT {
             ControllerNode leader = byDefault.awaitLeader();
             String own = network.hub().address();
             browser.driver().get("https://" + leader.host().at(leader.httpPort()) + "/");
-            await("#entrance", "your browser at " + own + ", which is not a trusted host", false);
+            page.await("#entrance", "your browser at " + own + ", which is not a trusted host");
             assertEquals("mqctl config set trustedHosts LIST," + own, browser.text("#entrance code"));
-            chooseLanguage("zh");
+            page.choose("zh");
             String chinese = browser.text("#entrance");
-            chooseLanguage("en");
+            page.choose("en");
             assertTrue(chinese.contains("浏览器地址是 " + own), chinese);
 
             setTrustedHosts(folder, leader, own);
             browser.evaluate("location.reload()");
-            await("#nodes", leader.address(), false);
-            await("#link", "live", true);
+            page.await("#nodes", leader.address());
+            page.await("#link", "live");
 
             setTrustedHosts(folder, leader, "198.51.100.1");
-            await("#entrance", "not a trusted host", false);
-            assertEquals("", browser.evaluate("document.getElementById('nodes').textContent"));
+            page.await("#entrance", "not a trusted host");
+            assertFalse(page.value("document.documentElement.outerHTML").contains(leader.address()));
         }
     }
 
@@ -236,11 +256,6 @@ class ConsoleSessionsIT {
         assertEquals(0, set.exitCode(), set.toString());
     }
 
-    private void chooseLanguage(String language) {
-        browser.evaluate("(() => { const choice = document.getElementById('language'); choice.value = '" + language
-                + "'; choice.dispatchEvent(new Event('change')); })()");
-    }
-
     private String lastUsers() throws IOException {
         try (Stream<String> log = Files.lines(users.resolveSibling("controller-n0.log"))) {
             return log.filter(line -> line.contains("event=users_taken")).reduce("", (earlier, later) -> later);
@@ -253,27 +268,18 @@ class ConsoleSessionsIT {
     }
 
     private void signIn(String name) {
-        browser.evaluate("document.getElementById('name').value = '" + name + "'");
-        browser.evaluate("document.getElementById('password').value = 'of-" + name + "'");
-        browser.click("#entrance button.main");
-        await("#link", "live", true);
-        await("#sign-out", "Sign out", true);
-        await("#canvas", GROUP, false);
+        page.signIn(name, "of-" + name);
+        page.await("#canvas", GROUP);
     }
 
     /** The cluster's data must be gone, not hidden. */
     private void awaitSignInForm() {
-        await("#entrance button.main", "Sign in", true);
-        String page = (String) Objects.requireNonNull(browser.evaluate("document.documentElement.outerHTML"));
-        assertFalse(page.contains(GROUP), page);
+        page.await("#entrance button.main", "Sign in");
+        assertNoData();
     }
 
-    private void await(String selector, String expected, boolean whole) {
-        Awaitility.await(selector + " shows \"" + expected + "\"")
-                .atMost(Patience.of(20))
-                .pollInterval(Duration.ofMillis(100))
-                // A page that reloads fails the call that is under way.
-                .ignoreExceptionsInstanceOf(WebDriverException.class)
-                .until(() -> browser.text(selector), text -> whole ? text.equals(expected) : text.contains(expected));
+    private void assertNoData() {
+        String markup = page.value("document.documentElement.outerHTML");
+        assertFalse(markup.contains(GROUP) || markup.contains("alice") || markup.contains(node.address()), markup);
     }
 }

@@ -112,20 +112,22 @@ class ConsoleFollowersIT {
     void aFollowerActsAndEveryControllerShowsTheSameAuthorsAndDurations() throws IOException {
         try (SimulatedGroup group = group("shared", "127.0.2.1", "127.0.2.2")) {
             signInAt(follower, "alice");
+            // The failover comes first, because a later entry of the Raft log completes its durations.
+            group.broker(1).die();
+            group.awaitMaster(2);
             page.go("machines");
             page.perform("drain-machine-127.0.2.2");
             page.perform("undrain-machine-127.0.2.2");
             page.openGroup(SimulatedGroup.CLUSTER, group.name());
             page.perform("pause-group");
             page.perform("resume-group");
-            group.broker(1).die();
-            group.awaitMaster(2);
 
             for (String kind :
                     List.of("replica_drained", "replica_undrained", "elections_paused", "elections_resumed")) {
                 page.awaitText("#group-events [data-kind=" + kind + "]", event -> event.endsWith(ALICE));
             }
             page.await("#group-events .failover", "detection ", "election ", "connections");
+            page.await("#group-events", "served a request: resume elections");
             List<String> events = events();
 
             signInAt(leader, "bob");

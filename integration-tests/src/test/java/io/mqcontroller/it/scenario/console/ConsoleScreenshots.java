@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 
 /** The pictures of the console in the documentation: taken with {@code -Dit.screenshots=true}, among some more groups. */
@@ -26,7 +27,12 @@ final class ConsoleScreenshots implements AutoCloseable {
     static ConsoleScreenshots ifWanted(Browser browser, ControllerCluster controllers) throws IOException {
         ConsoleScreenshots screenshots = new ConsoleScreenshots(browser);
         for (int i = 0; screenshots.wanted && i < MORE_GROUPS; i++) {
-            SimulatedGroup group = SimulatedGroup.healthy(controllers, 3);
+            SimulatedGroup group = new SimulatedGroup(controllers, "orders-%02d".formatted(i + 1))
+                    .start(
+                            IntStream.range(i, i + 3)
+                                    .mapToObj(host -> ConsoleScenario.machine(1 + host % 6))
+                                    .toList(),
+                            30_000);
             screenshots.groups.add(group);
             if (i % 5 == 2) {
                 group.broker(3).die();

@@ -3,6 +3,7 @@ package io.mqcontroller.controller.loop;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.mqcontroller.controller.api.ControllerService.GroupQuery;
 import io.mqcontroller.controller.api.ControllerView;
+import io.mqcontroller.controller.decide.InSyncFirstPolicy;
 import io.mqcontroller.controller.decide.UncleanPolicy;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.reports.StateMessages;
@@ -59,8 +60,9 @@ final class ViewBenchmark {
     private void run() throws InvalidProtocolBufferException {
         beat();
         refresh("first");
-        for (int i = 0; i < 6; i++) {
-            if (i % 3 == 0) {
+        // The JIT compiler needs about this much work.
+        for (int i = 0; i < Math.max(4, 600_000 / agents.all.size()); i++) {
+            if (i % 4 == 0) {
                 beat();
             }
             refresh("quiet");
@@ -70,8 +72,12 @@ final class ViewBenchmark {
         System.out.println("heap, with the simulated brokers: "
                 + (ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20) + " MiB");
         list();
-        list();
+        if (agents.all.size() < 100_000) {
+            list();
+        }
         h.deliver(new ControllerEvent.PolicyChanged(new UncleanPolicy()));
+        refresh("a setting of all groups has changed");
+        h.deliver(new ControllerEvent.PolicyChanged(new InSyncFirstPolicy()));
         refresh("a setting of all groups has changed");
         agents.all.stream().filter(agent -> agent.broker.id == size).forEach(Agent::kill);
         h.nowMs += 400;

@@ -180,7 +180,7 @@ public final class DebugCommand extends CommandGroup {
                         "only the leader reaches the agents, and it has not listed the groups: " + groups.failure()));
             }
             List<GroupStatus> wanted = BrokerDiagnostics.troubledFirst(
-                            groups.value().get(), events)
+                            groups.value().orElseThrow(), events)
                     .stream()
                     .filter(group -> selected.isEmpty() || selected.stream().anyMatch(name -> isNameOf(name, group)))
                     .toList();

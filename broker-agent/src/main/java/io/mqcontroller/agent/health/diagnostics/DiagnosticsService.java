@@ -11,9 +11,12 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -51,7 +54,7 @@ public final class DiagnosticsService {
     record Source(String name, boolean foreign, Content content) {}
 
     /** @param failure completes with "", or with the reason why the text is incomplete */
-    private record Reading(Source source, StringBuffer text, CompletableFuture<String> failure) {}
+    private record Reading(Source source, Queue<String> pieces, CompletableFuture<String> failure) {}
 
     DiagnosticsService(List<Source> sources, Supplier<Collection<String>> secrets, BooleanSupplier enforcesAcls) {
         this(sources, secrets, enforcesAcls, DEADLINE_MS);
@@ -85,12 +88,14 @@ public final class DiagnosticsService {
                 .thenApplyAsync(_ -> responseOf(readings), JobKind.COLLECT_DIAGNOSTICS)
                 // The exception's text is not redacted.
                 .exceptionally(failure -> error("the collection failed with "
-                        + failure.getCause().getClass().getName()))
+                        + Objects.requireNonNullElse(failure.getCause(), failure)
+                                .getClass()
+                                .getName()))
                 .whenComplete((_, _) -> collecting.set(false));
     }
 
     private Reading begin(Source source) {
-        Reading result = new Reading(source, new StringBuffer(), new CompletableFuture<>());
+        Reading result = new Reading(source, new ConcurrentLinkedQueue<>(), new CompletableFuture<>());
         if (!reading.add(source.name())) {
             result.failure().complete("an earlier request is still reading it; the disk may have stalled");
             return result;
@@ -98,7 +103,7 @@ public final class DiagnosticsService {
         JobKind.COLLECT_DIAGNOSTICS.execute(() -> {
             String failure = "";
             try {
-                source.content().writeTo(result.text()::append);
+                source.content().writeTo(result.pieces()::add);
             } catch (IOException e) {
                 failure = String.valueOf(e.getMessage());
             } catch (RuntimeException e) {
@@ -115,7 +120,7 @@ public final class DiagnosticsService {
         Redaction redaction = new Redaction(secrets.get());
         AgentDiagnostics.Builder response = AgentDiagnostics.newBuilder();
         for (Reading file : readings) {
-            String whole = file.text().toString();
+            String whole = String.join("", file.pieces());
             String end = endOf(whole, MAX_CHARS);
             String text = file.source().foreign() ? redaction.redact(end) : redaction.mask(end);
             boolean shortened = end.length() < whole.length();

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.rocketmq.logging.ch.qos.logback.classic.LoggerContext;
 import org.apache.rocketmq.logging.ch.qos.logback.classic.joran.JoranConfigurator;
 import org.junit.jupiter.api.Tag;
@@ -25,7 +26,7 @@ class LogLocationTest {
         logs.putProperty("user.home", home.toString());
         JoranConfigurator configurator = new JoranConfigurator();
         configurator.setContext(logs);
-        try (InputStream file = getClass().getResourceAsStream("/rmq.broker.logback.xml")) {
+        try (InputStream file = Objects.requireNonNull(getClass().getResourceAsStream("/rmq.broker.logback.xml"))) {
             // RocketMQ renames the classes in the same way when it reads that file.
             String xml = new String(file.readAllBytes(), StandardCharsets.UTF_8)
                     .replace("\"ch.qos.", "\"org.apache.rocketmq.logging.ch.qos.");

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.function.Supplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -37,7 +38,7 @@ public record ControllerView(
         long term,
         Optional<NodeId> leader,
         SortedMap<GroupKey, GroupStatus> groups,
-        Supplier<Stream<GroupStatus>> counted,
+        Function<Predicate<GroupStatus>, Stream<GroupStatus>> counted,
         GroupProblems summary,
         ClusterTotals totals,
         Map<GroupKey, SendCounts> recentSends,
@@ -52,7 +53,7 @@ public record ControllerView(
             0,
             Optional.empty(),
             Collections.emptySortedMap(),
-            Stream::empty,
+            _ -> Stream.empty(),
             GroupProblems.newBuilder()
                     .setCode("UNKNOWN")
                     .setSeverity(Severity.WARNING.code())
@@ -71,9 +72,10 @@ public record ControllerView(
 
     /**
      * The statuses in order, with each replica's exact lag, and with its health and log comparison where those measure anything. They
-     * are copied on the caller's thread.
+     * are copied on the caller's thread, which is slow for many. A group that is not wanted therefore has its counters only if a replica
+     * reports a corruption, dropped messages or held files.
      */
-    public Stream<GroupStatus> withCounters() {
-        return counted.get();
+    public Stream<GroupStatus> withCounters(Predicate<GroupStatus> wanted) {
+        return counted.apply(wanted);
     }
 }

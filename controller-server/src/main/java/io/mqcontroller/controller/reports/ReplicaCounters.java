@@ -11,6 +11,7 @@ import io.mqcontroller.proto.controller.ReplicaHealth;
 import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.SendCounts;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +41,8 @@ record ReplicaCounters(
     }
 
     /** @param counters of each replica, or none */
-    static GroupStatus addTo(GroupStatus status, List<ReplicaCounters> counters) {
-        if (counters.isEmpty()) {
+    static GroupStatus addTo(GroupStatus status, List<ReplicaCounters> counters, Predicate<GroupStatus> wanted) {
+        if (counters.isEmpty() || !(wanted.test(status) || anyIsUnusual(counters))) {
             return status;
         }
         GroupStatus.Builder group = status.toBuilder();
@@ -51,6 +52,16 @@ record ReplicaCounters(
             }
         }
         return group.build();
+    }
+
+    private static boolean anyIsUnusual(List<ReplicaCounters> counters) {
+        for (ReplicaCounters replica : counters) {
+            ReplicaHealth measured = replica.health;
+            if (replica.log != null || (measured != null && (measured.hasDropped() || measured.hasRetentionHold()))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private ReplicaStatus.Builder addTo(ReplicaStatus status) {

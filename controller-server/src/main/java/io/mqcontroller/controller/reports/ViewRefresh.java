@@ -273,8 +273,8 @@ public final class ViewRefresh {
                     log.term(),
                     log.leader(),
                     statuses,
-                    () -> IntStream.range(0, all.size())
-                            .mapToObj(i -> ReplicaCounters.addTo(all.get(i), measured.get(i))),
+                    wanted -> IntStream.range(0, all.size())
+                            .mapToObj(i -> ReplicaCounters.addTo(all.get(i), measured.get(i), wanted)),
                     problems.equals(view.summary()) ? view.summary() : problems,
                     tally.totals(),
                     tally.recentSends(),

@@ -21,6 +21,7 @@ import io.mqcontroller.proto.controller.Risk;
 import io.mqcontroller.server.metrics.GroupGauge.Scope;
 import io.mqcontroller.server.metrics.GroupGauge.Series;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -218,10 +219,13 @@ final class GroupGauges {
     }
 
     private static void problems(GroupStatus group, Series out) {
-        for (GroupProblem problem : List.of(group.getProblem(), group.getReplicaProblem())) {
-            if (!problem.getCode().isEmpty()) {
-                out.add(1, REASON, problem.getCode(), "severity", problem.getSeverity());
-            }
+        GroupProblem worst = group.getProblem();
+        GroupProblem hidden = group.getReplicaProblem();
+        if (group.hasProblem()) {
+            out.add(1, REASON, worst.getCode(), "severity", worst.getSeverity());
+        }
+        if (group.hasReplicaProblem() && !hidden.getCode().equals(worst.getCode())) {
+            out.add(1, REASON, hidden.getCode(), "severity", hidden.getSeverity());
         }
     }
 
@@ -240,8 +244,10 @@ final class GroupGauges {
 
     /** Nearly every group has a risk that is only a note, and no alert would select it. */
     private static void risks(GroupStatus group, Series out) {
+        List<String> exported = new ArrayList<>();
         for (Risk risk : group.getRisksList()) {
-            if (!risk.getSeverity().equals("info")) {
+            if (!risk.getSeverity().equals("info") && !exported.contains(risk.getCode())) {
+                exported.add(risk.getCode());
                 out.add(1, REASON, risk.getCode());
             }
         }

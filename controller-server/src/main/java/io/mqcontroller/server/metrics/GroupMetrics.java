@@ -5,15 +5,10 @@ import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.server.metrics.GroupGauge.Scope;
-import io.prometheus.metrics.model.registry.MultiCollector;
-import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
-import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
-import io.prometheus.metrics.model.snapshots.Labels;
-import io.prometheus.metrics.model.snapshots.MetricSnapshot;
-import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,6 +18,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -93,7 +89,7 @@ public final class GroupMetrics {
         all.gauges.addAll(perBroker ? GroupGauges.PER_BROKER : List.of());
         all.gauges.addAll(GroupGauges.ofRocketMqGuides(apache.isPresent() ? Scope.ALL : Scope.CHOSEN));
         apache.ifPresent(names -> all.gauges.add(names.activeBrokers()));
-        metrics.registry().getPrometheusRegistry().register((MultiCollector) all::collect);
+        metrics.addText(all::appendTo);
     }
 
     private GroupMetrics(Supplier<ControllerView> views, LongSupplier viewAgeMs, BooleanSupplier leads) {
@@ -102,7 +98,7 @@ public final class GroupMetrics {
         this.leads = leads;
     }
 
-    private MetricSnapshots collect() {
+    private void appendTo(StringBuilder page) {
         // The age first, so that it is never that of a newer view.
         long ageMs = viewAgeMs.getAsLong();
         ControllerView view = views.get();
@@ -114,46 +110,40 @@ public final class GroupMetrics {
                 .map(Collected::new)
                 .toList();
         GroupTotals totals = new GroupTotals(view, knowsLiveness);
-        int[] places = placesByRank(view.groups().values());
-        (knowsLiveness ? view.withCounters() : view.groups().values().stream()).forEachOrdered(group -> {
-            totals.visit(group);
-            boolean chosen = places[Rank.of(group).ordinal()]-- > 0;
-            for (Collected gauge : collected) {
-                gauge.visit(group, chosen);
-            }
-        });
-        List<MetricSnapshot> all = new ArrayList<>(totals.snapshots());
-        collected.forEach(gauge -> all.add(gauge.snapshot()));
-        return new MetricSnapshots(all);
+        Set<GroupName> chosen = knowsLiveness ? choose(view.groups().values()) : Set.of();
+        boolean coversAll = collected.stream().anyMatch(one -> one.gauge.scope() == Scope.ALL);
+        view.withCounters(group -> coversAll || chosen.contains(group.getGroup()))
+                .forEachOrdered(group -> {
+                    totals.visit(group);
+                    boolean isChosen = chosen.contains(group.getGroup());
+                    for (Collected gauge : collected) {
+                        gauge.visit(group, isChosen);
+                    }
+                });
+        totals.gauges().forEach(gauge -> gauge.appendTo(page));
+        collected.forEach(gauge -> gauge.text.appendTo(page));
     }
 
-    /** How many groups of each rank fit within the bound. This spares a sort of all groups. */
-    private static int[] placesByRank(Collection<GroupStatus> groups) {
-        int[] places = new int[Rank.values().length];
-        groups.forEach(group -> places[Rank.of(group).ordinal()]++);
-        int left = MAX_GROUPS;
-        for (int rank = 0; rank < places.length; rank++) {
-            places[rank] = Math.min(places[rank], left);
-            left -= places[rank];
+    /** The groups come in the order of their names, so none need be sorted. */
+    private static Set<GroupName> choose(Collection<GroupStatus> groups) {
+        Map<Rank, List<GroupName>> ranked = new EnumMap<>(Rank.class);
+        for (GroupStatus group : groups) {
+            ranked.computeIfAbsent(Rank.of(group), _ -> new ArrayList<>()).add(group.getGroup());
         }
-        return places;
-    }
-
-    static MetricSnapshot snapshot(String name, String help, Map<Labels, Double> series) {
-        GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(name).help(help);
-        series.forEach((labels, value) -> gauge.dataPoint(new GaugeDataPointSnapshot(value, labels, null)));
-        return gauge.build();
+        return ranked.values().stream().flatMap(List::stream).limit(MAX_GROUPS).collect(Collectors.toSet());
     }
 
     /** Collects the series of one gauge during one scrape. */
     private static final class Collected implements GroupGauge.Series {
         private final GroupGauge gauge;
-        private final Map<Labels, Double> series = new HashMap<>();
+        private final GaugeText text;
         private final Map<String, Set<GroupName>> groupsByReason = new HashMap<>();
         private GroupName group = GroupName.getDefaultInstance();
 
         Collected(GroupGauge gauge) {
             this.gauge = gauge;
+            boolean leaderOnly = gauge.scope() != Scope.AFFECTED_ON_ALL_CONTROLLERS;
+            text = new GaugeText(gauge.name(), gauge.help() + (leaderOnly ? " Leader only." : ""));
         }
 
         void visit(GroupStatus status, boolean chosen) {
@@ -171,8 +161,7 @@ public final class GroupMetrics {
                 all[labels.length + 1] = group.getCluster();
                 all[labels.length + 2] = gauge.nameLabel();
                 all[labels.length + 3] = group.getBrokerName();
-                // A map, because a repeated series would fail the whole scrape.
-                series.put(Labels.of(all), value);
+                text.add(value, all);
             }
         }
 
@@ -185,11 +174,6 @@ public final class GroupMetrics {
                 admitted.add(group);
             }
             return admitted.contains(group);
-        }
-
-        MetricSnapshot snapshot() {
-            boolean leaderOnly = gauge.scope() != Scope.AFFECTED_ON_ALL_CONTROLLERS;
-            return GroupMetrics.snapshot(gauge.name(), gauge.help() + (leaderOnly ? " Leader only." : ""), series);
         }
     }
 }

@@ -6,8 +6,6 @@ import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.Outlook;
 import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.Survival;
-import io.prometheus.metrics.model.snapshots.Labels;
-import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +20,7 @@ final class GroupTotals {
 
     private final ControllerView view;
     private final boolean knowsLiveness;
-    private final List<MetricSnapshot> gauges = new ArrayList<>();
+    private final List<GaugeText> gauges = new ArrayList<>();
 
     /** The groups by failure, and then by the index of their verdict. */
     private final Map<String, int[]> keepingMessages = new HashMap<>();
@@ -30,7 +28,7 @@ final class GroupTotals {
     private final Map<String, int[]> keepingWrites = new HashMap<>();
     private int withLoss;
     private long firstExpiryMs = Long.MAX_VALUE;
-    private Labels firstToExpire = Labels.EMPTY;
+    private String[] firstToExpire = {};
 
     GroupTotals(ControllerView view, boolean knowsLiveness) {
         this.view = view;
@@ -50,10 +48,14 @@ final class GroupTotals {
         for (ReplicaStatus replica : group.getReplicasList()) {
             if (replica.getCertificateExpiryMs() > 0 && replica.getCertificateExpiryMs() < firstExpiryMs) {
                 firstExpiryMs = replica.getCertificateExpiryMs();
-                firstToExpire = Labels.of(
-                        "cluster", group.getGroup().getCluster(),
-                        "broker_name", group.getGroup().getBrokerName(),
-                        "broker_id", Long.toString(replica.getBrokerId()));
+                firstToExpire = new String[] {
+                    "cluster",
+                    group.getGroup().getCluster(),
+                    "broker_name",
+                    group.getGroup().getBrokerName(),
+                    "broker_id",
+                    Long.toString(replica.getBrokerId())
+                };
             }
         }
     }
@@ -65,7 +67,7 @@ final class GroupTotals {
     }
 
     /** The gauges, after all groups have been visited. */
-    List<MetricSnapshot> snapshots() {
+    List<GaugeText> gauges() {
         ClusterTotals all = view.totals();
         int groups = view.groups().size();
         replicated("broker_groups", groups, "Registered broker groups.");
@@ -119,20 +121,20 @@ final class GroupTotals {
                 "slave_lag_max_seconds",
                 ifKnown(all.longestLagMs()) / 1_000,
                 "Longest time since any slave that is not copying was last caught up with its master.");
-        add(
+        byVerdict(
                 "broker_groups_keeping_messages",
-                byVerdict(keepingMessages),
+                keepingMessages,
                 "Groups by whether they would keep every acknowledged message if this failure happened now. Leader only.");
-        add(
+        byVerdict(
                 "broker_groups_keeping_writes",
-                byVerdict(keepingWrites),
+                keepingWrites,
                 "Groups by whether they would keep accepting writes if this failure happened now. Leader only.");
-        add(
-                "broker_certificate_expiry_seconds",
-                firstToExpire.isEmpty()
-                        ? Map.of()
-                        : Map.of(firstToExpire, (firstExpiryMs - System.currentTimeMillis()) / 1_000.0),
-                "Time until the first TLS certificate of a broker with the agent expires. Leader only.");
+        if (firstToExpire.length > 0) {
+            gauge(
+                            "broker_certificate_expiry_seconds",
+                            "Time until the first TLS certificate of a broker with the agent expires. Leader only.")
+                    .add((firstExpiryMs - System.currentTimeMillis()) / 1_000.0, firstToExpire);
+        }
         return gauges;
     }
 
@@ -140,27 +142,30 @@ final class GroupTotals {
         return value < 0 ? Double.NaN : (double) value;
     }
 
-    private static Map<Labels, Double> byVerdict(Map<String, int[]> groups) {
-        Map<Labels, Double> series = new HashMap<>();
+    private void byVerdict(String name, Map<String, int[]> groups, String help) {
+        GaugeText gauge = gauge(name, help);
         groups.forEach((failure, counts) -> {
             for (int i = 0; i < counts.length; i++) {
-                series.put(
-                        Labels.of("failure", failure, "verdict", VERDICTS.get(i).toLowerCase(Locale.ROOT)),
-                        (double) counts[i]);
+                gauge.add(
+                        counts[i],
+                        "failure",
+                        failure,
+                        "verdict",
+                        VERDICTS.get(i).toLowerCase(Locale.ROOT));
             }
         });
-        return series;
     }
 
     private void replicated(String name, double value, String help) {
-        add(name, Map.of(Labels.EMPTY, value), help);
+        gauge(name, help).add(value);
     }
 
     private void live(String name, double value, String help) {
-        add(name, Map.of(Labels.EMPTY, knowsLiveness ? value : Double.NaN), help + " Leader only.");
+        gauge(name, help + " Leader only.").add(knowsLiveness ? value : Double.NaN);
     }
 
-    private void add(String name, Map<Labels, Double> series, String help) {
-        gauges.add(GroupMetrics.snapshot("mqcontroller_" + name, help, series));
+    private GaugeText gauge(String name, String help) {
+        gauges.add(new GaugeText("mqcontroller_" + name, help));
+        return gauges.getLast();
     }
 }

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -55,6 +56,7 @@ public final class Metrics implements AutoCloseable {
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final JvmGcMetrics garbageCollection = new JvmGcMetrics();
     private final List<Runnable> refreshes = new CopyOnWriteArrayList<>();
+    private final List<Consumer<StringBuilder>> texts = new CopyOnWriteArrayList<>();
 
     /**
      * Starts with the metrics of the process and its JVM.
@@ -95,13 +97,25 @@ public final class Metrics implements AutoCloseable {
 
     /** The page for {@code /metrics}. */
     public HttpPage page() {
-        return new MetricsPage(registry, () -> refreshes.forEach(Runnable::run));
+        return new MetricsPage(this::scrape);
     }
 
     /** All metrics as of now, in Prometheus' text format. */
     public String text() {
+        return scrape(MetricsPage.TEXT);
+    }
+
+    private String scrape(String contentType) {
         refreshes.forEach(Runnable::run);
-        return registry.scrape();
+        StringBuilder page = new StringBuilder();
+        texts.forEach(text -> text.accept(page));
+        // The library's part comes last, because it writes the line that ends OpenMetrics.
+        return page.append(registry.scrape(contentType)).toString();
+    }
+
+    /** Adds a writer of {@link GaugeText}, which runs for each scrape, on its thread. */
+    void addText(Consumer<StringBuilder> text) {
+        texts.add(text);
     }
 
     /** The bound of the bucket that holds a timer's p99, or twice the last bound above all; empty without observations. */

@@ -203,7 +203,7 @@ class PeriodicStatusTest {
                             .map(GroupStatus::getProblem)
                             .toList()),
                     Set.copyOf(view.summary().getWorstList()));
-            assertEquals(lagsOf(fresh.stream()), lagsOf(view.withCounters()));
+            assertEquals(lagsOf(fresh.stream()), lagsOf(view.withCounters(_ -> true)));
             assertEquals(fresh, h.groups("", GroupAssessment.Options.DEFAULT).getGroupsList());
             fresh.forEach(group -> problemsSeen.addAll(group.getAssessment().getProblemsList()));
             reused += view.groups() == before.groups() ? 1 : 0;

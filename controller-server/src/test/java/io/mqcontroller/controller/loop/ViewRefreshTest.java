@@ -69,8 +69,30 @@ class ViewRefreshTest {
         assertEquals("behind", h.status("g").getCondition());
     }
 
+    @Test
+    void aGroupThatIsNotWantedHasItsCountersOnlyIfAnAlertNeedsThem() {
+        Agents agents = new Agents(h);
+        Agent slave = agents.group("g", 2).getLast();
+        agents.pass(1_500);
+        assertEquals(
+                List.of(h.status("g")), h.core.view().withCounters(_ -> false).toList());
+
+        AgentStatus.Builder repaired = slave.status.toBuilder();
+        repaired.getLogComparisonBuilder().setDifferences(3).setDifferenceMsAgo(1);
+        slave.status = repaired.build();
+        agents.pass(1_500);
+
+        GroupStatus counted = h.core.view().withCounters(_ -> false).toList().getFirst();
+        assertEquals(3, counted.getReplicas(1).getLogComparison().getDifferences());
+    }
+
     private SlaveLag exactLag() {
-        return h.core.view().withCounters().toList().getFirst().getReplicas(1).getLag();
+        return h.core.view()
+                .withCounters(_ -> true)
+                .toList()
+                .getFirst()
+                .getReplicas(1)
+                .getLag();
     }
 
     @Test
@@ -159,8 +181,9 @@ class ViewRefreshTest {
         turnsOfNextPass();
 
         assertEquals(MANY, h.core.view().groups().size());
-        assertTrue(
-                h.core.view().withCounters().allMatch(group -> group.getState().equals("unknown")));
+        assertTrue(h.core.view()
+                .withCounters(_ -> true)
+                .allMatch(group -> group.getState().equals("unknown")));
     }
 
     @Test

@@ -164,7 +164,7 @@ final class ShownCluster implements AutoCloseable {
                 leads() ? term : 0,
                 leader,
                 groups,
-                Stream::empty,
+                _ -> Stream.empty(),
                 GroupProblems.getDefaultInstance(),
                 ClusterTotals.NONE,
                 Map.of(),

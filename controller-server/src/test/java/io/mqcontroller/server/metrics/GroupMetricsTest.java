@@ -158,7 +158,11 @@ class GroupMetricsTest {
                         "mqcontroller_lost_bytes" + GROUP + "} 6500.0",
                         "mqcontroller_lost_messages" + GROUP + "} 300.0",
                         "mqcontroller_message_losses" + GROUP + "} 2.0"),
-                metrics.text().lines().filter(line -> line.contains("=\"g\"")).toList());
+                metrics.text()
+                        .lines()
+                        .filter(line -> line.contains("=\"g\""))
+                        .sorted()
+                        .toList());
         assertSeries("mqcontroller_broker_groups_with_loss", " 1.0");
         assertSeries("mqcontroller_broker_groups_paused", " 2.0");
         assertSeries("mqcontroller_broker_groups_keeping_writes");
@@ -276,6 +280,7 @@ class GroupMetricsTest {
     void manyGroupsWithOneProblemSilenceNoOtherAlert() {
         List<GroupStatus> groups = many("a", MAX_GROUPS + 10, "problem { code: 'NO_MASTER' severity: 'critical' }");
         groups.add(group("g", LOSS + """
+                replica_problem { code: 'SENDS_FAIL' severity: 'critical' }
                 problem { code: 'SENDS_FAIL' severity: 'critical' } risks { code: 'COMPANION_NOT_READY' severity: 'warning' }
                 replicas { broker_id: 2 log_comparison { differences: 1 difference_ms_ago: 1 } }
                 """));

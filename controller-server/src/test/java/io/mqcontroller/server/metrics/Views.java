@@ -37,7 +37,7 @@ final class Views {
                 1,
                 Optional.empty(),
                 groups,
-                groups.values()::stream,
+                _ -> groups.values().stream(),
                 ControllerView.EMPTY.summary(),
                 totals,
                 Map.of(),

@@ -55,6 +55,19 @@ class PrometheusIT extends ClusterScenario {
     }
 
     @Test
+    void aHealthyGroupHasItsSeriesWithoutAnyKey() {
+        cluster.awaitAllInSync();
+        List<String> queries = List.of(
+                "rocketmq_ha_time_diff{role=\"slave\"} <= 3000",
+                "rocketmq_ha_unsync_messages <= 10000",
+                "rocketmq_broker_status{role=\"slave\", status=\"RUNNING\"}",
+                "count(rocketmq_broker_status) == 1",
+                "mqcontroller_group_master{address=\"" + cluster.master().address() + "\"} == 1",
+                "mqcontroller_group_in_sync_replicas == 2 unless ignoring (reason) mqcontroller_group_risk{reason=\"COMPANION_NOT_READY\"}");
+        cluster.await("each query yields something", 60, () -> silent(queries), List::isEmpty);
+    }
+
+    @Test
     void alarmRingsWhileAGroupHasNoMasterAndEndsWithIt() {
         awaitAlarm(false);
         Broker master = cluster.master();

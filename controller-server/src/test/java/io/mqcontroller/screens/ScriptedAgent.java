@@ -173,8 +173,11 @@ final class ScriptedAgent extends ScriptedBroker {
 
     @Override
     synchronized void disconnect() {
-        try (RawClient _ = connection) {
-            connection = null;
+        try {
+            if (connection != null) {
+                connection.close();
+                connection = null;
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -63,6 +63,7 @@ abstract class ScriptedBroker {
     void insist(Callable<String> rejection) {
         await().atMost(ScriptedCluster.PATIENCE)
                 .pollInSameThread()
+                .dontCatchUncaughtExceptions()
                 .pollDelay(Duration.ZERO)
                 .alias(group.name + "/" + id)
                 .ignoreException(IOException.class)

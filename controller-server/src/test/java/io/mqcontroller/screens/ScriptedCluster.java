@@ -59,15 +59,18 @@ final class ScriptedCluster implements AutoCloseable {
     }
 
     int awaitLeader() {
-        await().atMost(PATIENCE).pollDelay(Duration.ZERO).until(() -> {
-            for (int i : controllers.running()) {
-                if (controllers.metric(i, "mqcontroller_is_leader") == 1) {
-                    leader = i;
-                    return true;
-                }
-            }
-            return false;
-        });
+        await().atMost(PATIENCE)
+                .dontCatchUncaughtExceptions()
+                .pollDelay(Duration.ZERO)
+                .until(() -> {
+                    for (int i : controllers.running()) {
+                        if (controllers.metric(i, "mqcontroller_is_leader") == 1) {
+                            leader = i;
+                            return true;
+                        }
+                    }
+                    return false;
+                });
         return leader;
     }
 

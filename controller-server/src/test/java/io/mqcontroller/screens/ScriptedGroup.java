@@ -115,7 +115,7 @@ final class ScriptedGroup {
         evict(List.of(slave));
     }
 
-    /** Kills the master of a group of three. The slave with the better priority succeeds it, and takes the other one back. */
+    /** Kills the master of a group of three. The slave with the better priority succeeds it, and takes the other one into the set. */
     void failOver() {
         List<ScriptedBroker> slaves = slaves();
         report(slaves.getFirst(), "priority: -1");

@@ -47,7 +47,6 @@ enum Trouble {
         group.master = 0;
     });
 
-    @SuppressWarnings("ImmutableEnumChecker") // The scripts keep no state.
     private final Consumer<ScriptedGroup> script;
 
     Trouble(Consumer<ScriptedGroup> script) {

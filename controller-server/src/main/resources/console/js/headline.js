@@ -24,10 +24,10 @@ function naming(groups, total, sentence) {
 
 const line = (key, tone, ...content) => element('p', { 'data-key': key, class: tone }, content);
 
-function problemLine({ summary: { problems }, isLive }, hasOtherLines) {
+function problemLine({ summary: { problems }, isLive }, hasNews) {
   const { code, severity, groups, affected, since, worst } = problems;
   const isWell = code === 'ALL_WELL';
-  if (SHOWN_OTHERWISE.includes(code) || (isWell && hasOtherLines) || (!isLive && severity !== 'critical')) return null;
+  if (SHOWN_OTHERWISE.includes(code) || (isWell && hasNews) || (!isLive && severity !== 'critical')) return null;
   const sentence = (names) => {
     // The English sentence ends with the names, after a colon.
     const english = problems.text.replace(/: .*/s, () => `: ${names}`);
@@ -61,7 +61,9 @@ function showLines(model, groups, openKey) {
   const paused = groups.filter((group) => group.pause);
   // The page of a group states its pause itself.
   const others = [sourceLine(source), lossLine(summary.lost, groups), pauseLine(summary.pause, paused.filter((group) => keyOf(group) !== openKey))];
-  update(byId('headline'), others[0], problemLine(model, paused.length > 0 || others.some(Boolean)), others.slice(1), waitingLine(summary.waiting));
+  // The open group's status is up to a second newer than the summary.
+  const hasNews = Boolean(model.details?.data?.group?.problem) || paused.length > 0 || others.some(Boolean);
+  update(byId('headline'), others[0], problemLine(model, hasNews), others.slice(1), waitingLine(summary.waiting));
   update(byId('cluster'), source.cluster);
   update(byId('version'), source.version);
 }

@@ -66,7 +66,7 @@ export function historyOf(events, group) {
           element('span', { class: 'unseen' }, says));
       })))),
     element('tfoot', {}, element('tr', {}, when)));
-  band.style.gridTemplateColumns = `auto ${periods.map((period, i) => `minmax(16px, ${widthOf(period, periods[i + 1])}fr)`).join(' ')}`;
+  band.style.gridTemplateColumns = `auto ${periods.map((period, i) => `minmax(min-content, ${widthOf(period, periods[i + 1])}fr)`).join(' ')}`;
   const legend = element('ul', { class: 'legend', 'aria-label': text('page.legend') },
     ...Object.entries(ROLES).map(([role, label]) => element('li', {}, element('span', { class: `role ${role}` }), text(label))));
   return element('div', { class: 'history' }, element('h3', {}, text('history.title')), band, legend);

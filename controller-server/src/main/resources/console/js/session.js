@@ -79,7 +79,7 @@ export class Session {
     const { possible, signedIn, user, role, operator } = session;
     const button = (id, label, onclick) => element('button', { type: 'button', id, onclick }, label);
     update(byId('session'),
-      signedIn && element('span', { id: 'user' }, user && element('b', {}, user), ' ', text(operator ? 'session.role' : 'session.read-only', { role })),
+      signedIn && element('span', { id: 'user' }, user ? element('b', {}, user) : text('session.nameless'), ' ', text(operator ? 'session.role' : 'session.read-only', { role })),
       signedIn && button('sign-out', text('session.sign-out'), () => this.#signOut()),
       !signedIn && possible && button('sign-in', text('session.sign-in'), () => this.#signIn(ask, session, [text('session.why')])));
     if (this.#hasRejectedAction && !signedIn) {

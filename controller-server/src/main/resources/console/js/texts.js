@@ -248,8 +248,8 @@ export const TEXTS = {
 
   "places.if": { "en": "If {name} fails", "zh": "如果 {name} 宕机" },
   "places.choose": {
-    "en": "Each row says whether all groups would keep their messages, and keep accepting writes, if that machine or zone failed now. Select one for the reasons.",
-    "zh": "每一行表示：如果该机器或可用区现在宕机，所有组能否保全消息、能否继续写入。选择一行可查看原因。"
+    "en": "Each row says whether the affected groups would keep their messages, and keep accepting writes, if that machine or zone failed now. Select one for the reasons.",
+    "zh": "每一行表示：如果该机器或可用区现在宕机，受影响的组能否保全消息、能否继续写入。选择一行可查看原因。"
   },
   "places.nobody": { "en": "No broker runs on {name}.", "zh": "{name} 上没有 Broker。" },
   "places.more": { "en": "and {n} more", "zh": "另有 {n} 个" },
@@ -257,13 +257,13 @@ export const TEXTS = {
     "en": "The controllers would have no majority, so no failover would be possible.",
     "zh": "Controller 将没有多数派，无法进行故障转移。"
   },
-  "places.keep-messages": { "en": "All groups would keep their acknowledged messages.", "zh": "所有组都能保全已确认的消息。" },
+  "places.keep-messages": { "en": "All affected groups would keep their acknowledged messages.", "zh": "所有受影响的组都能保全已确认的消息。" },
   "places.lose-messages": { "en": "{n} {n:group/groups} could lose acknowledged messages.", "zh": "{n} 个组可能丢失已确认的消息。" },
   "places.messages-unknown": {
     "en": "It is unknown whether {n} {n:group/groups} would keep {n:its/their} messages.",
     "zh": "无法确定 {n} 个组能否保全消息。"
   },
-  "places.keep-writes": { "en": "All groups would keep accepting writes.", "zh": "所有组都能继续写入。" },
+  "places.keep-writes": { "en": "All affected groups would keep accepting writes.", "zh": "所有受影响的组都能继续写入。" },
   "places.lose-writes": { "en": "{n} {n:group/groups} would accept no writes.", "zh": "{n} 个组将无法写入。" },
   "places.writes-unknown": { "en": "It is unknown whether {n} {n:group/groups} would accept writes.", "zh": "无法确定 {n} 个组能否写入。" },
   "places.stays": { "en": "The master of {group} stays here: {why}", "zh": "{group} 的 Master 仍留在该机器上：{why}" },
@@ -367,6 +367,7 @@ export const TEXTS = {
   "session.role": { "en": "({role})", "zh": "（{role}）" },
   "session.read-only": { "en": "({role}: actions need the operator role)", "zh": "（{role}：执行操作需要 operator 角色）" },
   "session.signing-out": { "en": "Signing out…", "zh": "正在退出登录…" },
+  "session.nameless": { "en": "signed in", "zh": "已登录" },
 
   "actions.done": { "en": "Done: {what}.", "zh": "已完成：{what}。" },
   "actions.uncertain": {

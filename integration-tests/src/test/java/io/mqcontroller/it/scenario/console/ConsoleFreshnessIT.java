@@ -31,7 +31,7 @@ class ConsoleFreshnessIT extends ConsoleScenario {
         group.broker(1).die();
 
         page.await("#group .problem", "accepts no writes");
-        assertFalse(browser.text("#detail .state").contains("ok"));
+        assertEquals("", page.visible("#detail .state.ok, #headline .ok"));
         assertEquals(group.broker(1).address(), page.value("getSelection().toString()"));
     }
 

@@ -52,6 +52,7 @@ final class ConsoleScreenshots implements AutoCloseable {
         browser.screenshot(folder.resolve("dark.png"));
         browser.evaluate("location.hash = '#/'");
         show(1400, 860, false, "light");
+        browser.evaluate("document.activeElement.blur()");
         browser.screenshot(folder.resolve("light.png"));
         browser.screenshot(folder.resolveSibling("images/console.png"));
         show(390, 844, true, "light");

@@ -46,7 +46,7 @@ public record ControllerView(
         int inflightProposals,
         int waitingAnswers) {
 
-    /** The view before the first refresh. */
+    /** The view before the first refresh, when no leader is known yet. */
     public static final ControllerView EMPTY = new ControllerView(
             ClusterMetadata.EMPTY,
             false,
@@ -55,9 +55,9 @@ public record ControllerView(
             Collections.emptySortedMap(),
             _ -> Stream.empty(),
             GroupProblems.newBuilder()
-                    .setCode("UNKNOWN")
-                    .setSeverity(Severity.WARNING.code())
-                    .setText("The state of the groups is not known to this controller")
+                    .setCode("NO_LEADER")
+                    .setSeverity(Severity.CRITICAL.code())
+                    .setText("The controllers have no leader, so no failover is possible")
                     .setFailsHealth(true)
                     .build(),
             ClusterTotals.NONE,

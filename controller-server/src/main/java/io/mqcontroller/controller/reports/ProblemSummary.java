@@ -79,7 +79,7 @@ final class ProblemSummary {
                 .setInfo(count(Severity.INFO))
                 .addAllWorst(worst.values());
         if (!hasLeader) {
-            say(summary, "NO_LEADER", Severity.CRITICAL, "The controllers have no leader, so no failover is possible");
+            summary.mergeFrom(ControllerView.EMPTY.summary());
         } else if (groups == 0) {
             String soon = starting == 0 ? "" : "; " + Plural.count(starting, "broker is", "brokers are") + " starting";
             say(summary, "NO_GROUPS", Severity.INFO, "No group has registered yet" + soon);
@@ -91,7 +91,7 @@ final class ProblemSummary {
                     .setFailsHealth(false)
                     .build();
         } else {
-            summary.mergeFrom(ControllerView.EMPTY.summary());
+            say(summary, "UNKNOWN", Severity.WARNING, "The state of the groups is not known to this controller");
         }
         return summary.setFailsHealth(!leading || worst.isEmpty() || failsHealth(groups))
                 .build();

@@ -38,7 +38,6 @@ import tools.jackson.core.JsonGenerator;
 @NullMarked
 final class OverviewJson {
     private static final int NAMED_PROBLEMS = 3;
-    private static final JsonView<Risk> RISK = JsonView.of(Risk.getDefaultInstance());
 
     private OverviewJson() {}
 
@@ -178,7 +177,8 @@ final class OverviewJson {
                         risks.values().stream()
                                 .sorted(Comparator.comparing(
                                         risk -> !risk.getSeverity().equals("warning")))
-                                .map(risk -> counted(RISK.fields(risk), groupsByRisk.getOrDefault(risk.getCode(), 0)))
+                                .map(risk -> counted(
+                                        GroupJson.RISK.fields(risk), groupsByRisk.getOrDefault(risk.getCode(), 0)))
                                 .toList());
     }
 

@@ -10,6 +10,7 @@ import io.mqcontroller.proto.controller.Outlook;
 import io.mqcontroller.proto.controller.PlaceSurvival;
 import io.mqcontroller.proto.controller.Reason;
 import io.mqcontroller.proto.controller.ReplicaStatus;
+import io.mqcontroller.proto.controller.Risk;
 import io.mqcontroller.proto.controller.SlaveLag;
 import io.mqcontroller.proto.controller.Survival;
 import java.util.Locale;
@@ -28,6 +29,11 @@ public final class GroupJson {
     public static final JsonView<LostMessages> LOST = JsonView.of(LostMessages.getDefaultInstance())
             .time("sinceWallMs", "since")
             .omit("countedMessages");
+
+    public static final JsonView<Risk> RISK = JsonView.of(Risk.getDefaultInstance());
+
+    private static final JsonView<Risk> LISTED_RISK =
+            JsonView.of(Risk.getDefaultInstance()).omit("text", "remedy", "values");
 
     private static final JsonView<Reason> REASON = JsonView.of(Reason.getDefaultInstance());
 
@@ -58,13 +64,6 @@ public final class GroupJson {
             .rename("silentMs", "heartbeatAgeMs")
             .time("drainedAtWallMs", "drainedSince")
             .set("durability", replica -> DURABILITY.fields(replica.getDurability()))
-            .set(
-                    "companion",
-                    replica -> replica.getCompanion()
-                            .name()
-                            .replace("COMPANION_", "")
-                            .toLowerCase(Locale.ROOT))
-            .nullIfEmpty("companion")
             .nullIfEmpty("haAddress", "zone", "notElectable", "notInSync", "unfit", "cutOff", "durability", "health")
             .nullUnless(replica -> replica.getSilentMs() >= 0, "heartbeatAgeMs")
             .nullUnless(ReplicaStatus::getAgent, "leaseRemainingMs", "fencings")
@@ -102,6 +101,7 @@ public final class GroupJson {
                             .toList())
             .set("pause", group -> ProblemJson.PAUSE.fields(group.getPause()))
             .set("survives", group -> LISTED_SURVIVAL.fields(group.getSurvivesList()))
+            .set("risks", group -> LISTED_RISK.fields(group.getRisksList()))
             .set("lost", group -> LOST.fields(group.getLost()))
             .nullIfEmpty("master", "trouble", "problem", "pause", "lost")
             .set(
@@ -142,6 +142,7 @@ public final class GroupJson {
                         ? ProblemJson.withReplicas(group.getReplicaProblem())
                         : null);
         fields.put("troubleReason", fields(group.getTroubleReason()));
+        fields.put("risks", RISK.fields(group.getRisksList()));
         fields.put("survives", SURVIVAL.fields(group.getSurvivesList()));
         fields.put("places", PLACE.fields(group.getPlacesList()));
         fields.put("withoutQuorum", OUTLOOK.fields(group.getWithoutQuorum()));

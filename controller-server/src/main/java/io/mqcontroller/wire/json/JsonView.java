@@ -31,8 +31,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JsonView<M extends Message> {
 
-    private static final Object ABSENT = new Object();
-
     /** The views of nested messages that no other view replaces. */
     private static final Map<Descriptor, JsonView<Message>> PLAIN_VIEWS = new ConcurrentHashMap<>();
 
@@ -82,13 +80,8 @@ public final class JsonView<M extends Message> {
 
     /** A new map, to which the caller may add what the message does not tell. */
     public Map<String, @Nullable Object> fields(M message) {
-        Map<String, @Nullable Object> object = new LinkedHashMap<>();
-        fields.forEach((name, field) -> {
-            Object value = field.value().apply(message);
-            if (value != ABSENT) {
-                object.put(name, value);
-            }
-        });
+        Map<String, @Nullable Object> object = LinkedHashMap.newLinkedHashMap(fields.size());
+        fields.forEach((name, field) -> object.put(name, field.value().apply(message)));
         return object;
     }
 
@@ -146,28 +139,16 @@ public final class JsonView<M extends Message> {
     }
 
     public JsonView<M> nullIfEmpty(String... names) {
-        Stream.of(names).forEach(name -> replaceIf(field(name).isEmpty(), name, null));
-        return this;
-    }
-
-    public JsonView<M> absentIfEmpty(String... names) {
-        Stream.of(names).forEach(name -> replaceIf(field(name).isEmpty(), name, ABSENT));
+        Stream.of(names).forEach(name -> nullUnless(field(name).isEmpty().negate(), name));
         return this;
     }
 
     public JsonView<M> nullUnless(Predicate<M> known, String... names) {
-        Stream.of(names).forEach(name -> replaceIf(known.negate(), name, null));
+        for (String name : names) {
+            Function<M, @Nullable Object> value = field(name).value();
+            set(name, message -> known.test(message) ? value.apply(message) : null);
+        }
         return this;
-    }
-
-    public JsonView<M> absentUnless(Predicate<M> known, String... names) {
-        Stream.of(names).forEach(name -> replaceIf(known.negate(), name, ABSENT));
-        return this;
-    }
-
-    private void replaceIf(Predicate<M> condition, String name, @Nullable Object replacement) {
-        Function<M, @Nullable Object> value = field(name).value();
-        set(name, message -> condition.test(message) ? replacement : value.apply(message));
     }
 
     private Field<M> field(String name) {

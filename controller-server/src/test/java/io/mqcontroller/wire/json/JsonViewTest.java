@@ -35,8 +35,7 @@ class JsonViewTest {
         JsonView<GroupLifecycle> view = JsonView.of(GroupLifecycle.getDefaultInstance())
                 .group("name", GroupLifecycle::getGroup)
                 .time("sinceWallMs", "since")
-                .nullIfEmpty("by")
-                .absentIfEmpty("cluster", "name")
+                .nullIfEmpty("by", "cluster", "name")
                 .omit("phase");
         GroupLifecycle full = GroupLifecycle.newBuilder()
                 .setGroup(GroupName.newBuilder().setCluster("C").setBrokerName("g"))
@@ -48,7 +47,7 @@ class JsonViewTest {
                 "{cluster=C, name=g, since=1970-01-01T00:00:01Z, by=ann}",
                 view.fields(full).toString());
         assertEquals(
-                "{since=null, by=null}",
+                "{cluster=null, name=null, since=null, by=null}",
                 view.fields(GroupLifecycle.getDefaultInstance()).toString());
     }
 

@@ -6,6 +6,7 @@ import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.Outlook;
 import io.mqcontroller.proto.controller.PlaceSurvival;
 import io.mqcontroller.proto.controller.Survival;
+import io.mqcontroller.wire.json.GroupJson;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -69,9 +70,7 @@ public enum SurvivalQuestion {
     private static String clause(List<String> failures, Outlook outlook) {
         String others = String.join(", ", failures.subList(0, failures.size() - 1));
         return " after " + (others.isEmpty() ? "" : others + " or ") + failures.getLast() + ": "
-                + (outlook.getVerdict().isEmpty()
-                        ? "unknown"
-                        : outlook.getVerdict().toLowerCase(Locale.ROOT))
+                + GroupJson.verdictOf(outlook)
                 + (outlook.getText().isEmpty() ? "" : " (" + outlook.getText() + ")");
     }
 

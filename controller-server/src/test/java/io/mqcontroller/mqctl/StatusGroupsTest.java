@@ -14,15 +14,20 @@ import io.mqcontroller.proto.controller.NodeStatusReply;
 import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.ServerFrame;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that {@code status} and {@code group list} name machines for people, and print nothing new for scripts. */
 class StatusGroupsTest {
     private final CtlHarness ctl = new CtlHarness(this::answer);
     private volatile int groups = 1;
     private volatile int troubled = 1;
+    private volatile boolean olderLeader;
+    private final AtomicInteger requests = new AtomicInteger();
 
     @AfterEach
     void stop() {
@@ -49,11 +54,14 @@ class StatusGroupsTest {
         assertTrue(rows.get(0).startsWith("C/g3000 "), ctl::output);
     }
 
-    @Test
-    void theTableHasAllOfTheWorstInTheOrderOfTheProblems() {
+    @ParameterizedTest
+    @CsvSource({"false, 1", "true, 9"})
+    void theTableHasAllOfTheWorstInTheOrderOfTheProblems(boolean older, int expectedRequests) {
         groups = 100;
         troubled = 8;
+        olderLeader = older;
         ctl.expect(0, "status");
+        assertEquals(expectedRequests, requests.get());
         List<String> rows = ctl.output()
                 .lines()
                 .filter(line -> line.startsWith("C/"))
@@ -80,15 +88,23 @@ class StatusGroupsTest {
     }
 
     private GroupsReply.Builder page(GroupsRequest request) {
+        requests.incrementAndGet();
         if (!request.getBrokerName().isEmpty()) {
-            return GroupsReply.newBuilder()
-                    .addGroups(group(Integer.parseInt(request.getBrokerName().substring(1))));
+            return GroupsReply.newBuilder().addGroups(group(request.getBrokerName()));
         }
         int count = request.getLimit() == 0 ? groups : Math.min(groups, request.getLimit());
         return GroupsReply.newBuilder()
                 .addAllGroups(
                         IntStream.rangeClosed(1, count).mapToObj(this::group).toList())
+                .addAllGroups(request.getAlsoList().stream()
+                        .filter(_ -> !olderLeader)
+                        .map(name -> group(name.getBrokerName()))
+                        .toList())
                 .setMore(count < groups);
+    }
+
+    private GroupStatus group(String name) {
+        return group(Integer.parseInt(name.substring(1)));
     }
 
     /** The last groups have a problem, and the first of them has the worst. */

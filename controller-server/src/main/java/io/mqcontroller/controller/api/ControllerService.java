@@ -354,6 +354,7 @@ public interface ControllerService {
      * @param cluster and {@code brokerName}: empty for any
      * @param after only groups behind this group, in order
      * @param limit of groups in the answer; 0: the highest possible
+     * @param also groups to append to the page
      * @param options for which changes of the master are assessed
      * @param site the address of the HTTP port that has the runbooks; empty gives only their paths
      */
@@ -362,11 +363,12 @@ public interface ControllerService {
             String brokerName,
             Optional<GroupKey> after,
             int limit,
+            List<GroupKey> also,
             GroupAssessment.Options options,
             String site) {
         /** A query with the default options. */
         public GroupQuery(String cluster, String brokerName, Optional<GroupKey> after, int limit) {
-            this(cluster, brokerName, after, limit, GroupAssessment.Options.DEFAULT, "");
+            this(cluster, brokerName, after, limit, List.of(), GroupAssessment.Options.DEFAULT, "");
         }
 
         public GroupQuery {

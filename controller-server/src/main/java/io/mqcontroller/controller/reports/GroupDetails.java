@@ -41,9 +41,12 @@ import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.ReplicaStatus;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -101,7 +104,11 @@ public final class GroupDetails {
         }
         boolean more = found.size() > limit;
         GroupsReply.Builder reply = GroupsReply.newBuilder().setMore(more);
-        found.stream().limit(limit).forEach(group -> reply.addGroups(details(group, state, query)));
+        Stream<BrokerGroup> also = query.also().stream().limit(MAX_PAGE).flatMap(key -> state.group(key).stream());
+        Set<GroupKey> added = new HashSet<>();
+        Stream.concat(found.stream().limit(limit), also)
+                .filter(group -> added.add(group.key()))
+                .forEach(group -> reply.addGroups(details(group, state, query)));
         state.lifecycles().forEach((key, lifecycle) -> {
             if (!more
                     && state.group(key).isEmpty()

@@ -44,9 +44,9 @@ public final class Groups {
         return ask(controllers, GroupsRequest.newBuilder().setCluster(cluster));
     }
 
-    /** The first groups by name, and whether there are more. */
-    public static GroupsReply first(Controllers controllers, int limit) throws CallException {
-        return page(controllers, GroupsRequest.newBuilder().setLimit(limit));
+    /** The first groups by name, whether there are more, and the groups in {@code also}. */
+    public static GroupsReply first(Controllers controllers, int limit, List<GroupName> also) throws CallException {
+        return page(controllers, GroupsRequest.newBuilder().setLimit(limit).addAllAlso(also));
     }
 
     /** All that the leader knows under this name, which may be qualified by a cluster. */

@@ -326,11 +326,16 @@ public final class AgentRequests {
 
     public GroupQuery groupQuery(GroupsRequest request, String site) throws BadRequestException {
         AssessmentOptions options = request.getOptions();
+        List<GroupKey> also = new ArrayList<>();
+        for (GroupName name : request.getAlsoList()) {
+            also.add(group(name));
+        }
         return new GroupQuery(
                 request.getCluster(),
                 request.getBrokerName(),
                 request.hasAfter() ? Optional.of(group(request.getAfter())) : Optional.empty(),
                 request.getLimit(),
+                also,
                 new GroupAssessment.Options(maxLagBytes(options.getMaxLagBytes()), options.getMayLose()),
                 site);
     }

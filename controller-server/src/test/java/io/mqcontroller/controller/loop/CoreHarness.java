@@ -318,7 +318,9 @@ public final class CoreHarness {
 
     /** @param name empty: all groups */
     GroupsReply groups(String name, GroupAssessment.Options options) {
-        return ask(RequestHandler::groups, new ControllerService.GroupQuery("", name, Optional.empty(), 0, options, ""))
+        return ask(
+                        RequestHandler::groups,
+                        new ControllerService.GroupQuery("", name, Optional.empty(), 0, List.of(), options, ""))
                 .value();
     }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.ControllerService.CleanBrokers;
 import io.mqcontroller.controller.api.ControllerService.GroupQuery;
+import io.mqcontroller.controller.decide.GroupAssessment.Options;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Refusal;
@@ -16,6 +17,7 @@ import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.ReplicaStatus;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the details of groups that operators get. */
@@ -40,6 +42,24 @@ class GroupInspectionTest {
 
         assertEquals("5.6.0", replica.getBrokerVersion());
         assertEquals("Untested.", replica.getBrokerVersionWarning());
+    }
+
+    @Test
+    void aPageIncludesTheFurtherGroupsThatExistOnce() {
+        List.of("a", "b", "c").forEach(name -> h.group(name, 1));
+        List<GroupKey> also =
+                Stream.of("c", "a", "gone", "c").map(CoreHarness::key).toList();
+
+        GroupsReply page = h.ask(
+                        RequestHandler::groups, new GroupQuery("", "", Optional.empty(), 1, also, Options.DEFAULT, ""))
+                .value();
+
+        assertEquals(
+                List.of("a", "c"),
+                page.getGroupsList().stream()
+                        .map(group -> group.getGroup().getBrokerName())
+                        .toList());
+        assertTrue(page.getMore());
     }
 
     @Test

@@ -37,20 +37,24 @@ public record GroupOverview(List<GroupStatus> groups, Optional<Cell> remark) {
 
     private static final int MAX_GROUPS = 20;
     private static final int MAX_INCIDENTS = 5;
+    private static final int MAX_SINGLE_REQUESTS = 10;
 
     private static final Set<String> INCIDENTS = Set.of("MESSAGES_LOST", "ELECTIONS_PAUSED", "FAILOVER_PAUSED");
 
     /** @param worst the leader's most severe problems, whose groups are shown even if they are not among the first */
     public static GroupOverview ask(Controllers controllers, List<GroupProblem> worst) {
         try {
-            GroupsReply first = Groups.first(controllers, MAX_GROUPS);
+            Stream<GroupProblem> incidents = worst.stream().filter(problem -> INCIDENTS.contains(problem.getCode()));
+            List<GroupName> wanted = Stream.concat(worst.stream().limit(MAX_GROUPS), incidents.limit(MAX_INCIDENTS))
+                    .map(GroupProblem::getGroup)
+                    .toList();
+            GroupsReply first = Groups.first(controllers, MAX_GROUPS, wanted);
             Map<GroupName, GroupStatus> groups = new LinkedHashMap<>();
             first.getGroupsList().forEach(group -> groups.put(group.getGroup(), group));
-            Stream<GroupProblem> incidents = worst.stream().filter(problem -> INCIDENTS.contains(problem.getCode()));
-            for (GroupProblem problem : Stream.concat(worst.stream().limit(MAX_GROUPS), incidents.limit(MAX_INCIDENTS))
-                    .toList()) {
-                if (first.getMore() && !groups.containsKey(problem.getGroup())) {
-                    Groups.matching(controllers, Groups.name(problem.getGroup()))
+            // A leader of 0.7.0 sends only the first page, so the worst groups cost a request each.
+            for (GroupName name : wanted.subList(0, Math.min(wanted.size(), MAX_SINGLE_REQUESTS))) {
+                if (first.getMore() && !groups.containsKey(name)) {
+                    Groups.matching(controllers, Groups.name(name))
                             .getGroupsList()
                             .forEach(group -> groups.put(group.getGroup(), group));
                 }

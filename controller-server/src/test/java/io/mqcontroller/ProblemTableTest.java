@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.state.GroupCondition;
 import io.mqcontroller.controller.state.GroupProblem.Effect;
-import io.mqcontroller.controller.state.GroupProblem.Health;
 import io.mqcontroller.controller.state.GroupProblem.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,6 +31,12 @@ class ProblemTableTest {
     private static final Pattern SELECTOR =
             Pattern.compile("mqcontroller_group_problem\\{[^}]*reason=~?\\\\?\"([A-Z_|]+)");
 
+    private static final Set<Reason> WITHOUT_ALERT = Set.of(
+            Reason.FIRST_ELECTION_WAITS,
+            Reason.TOO_FEW_AFTER_FAILOVER,
+            Reason.REPLICA_NOT_IN_SYNC,
+            Reason.CHECK_FAILED);
+
     /** One alerting rule, with its whole text. */
     private record Rule(String name, String text) {
         String expression() {
@@ -43,11 +48,8 @@ class ProblemTableTest {
     void eachAlertAndRunbookExists() throws IOException {
         List<String> alerts = rules().stream().map(Rule::name).toList();
         for (Reason reason : Reason.values()) {
-            reason.alert().name().ifPresent(name -> assertTrue(alerts.contains(name), name));
-            assertTrue(
-                    Files.exists(
-                            Path.of("..", "docs", "runbooks", reason.alert().runbook() + ".md")),
-                    reason.name());
+            alertOf(reason).ifPresent(name -> assertTrue(alerts.contains(name), name));
+            assertTrue(Files.exists(Path.of("..", "docs", "runbooks", reason.runbook() + ".md")), reason.name());
         }
     }
 
@@ -77,7 +79,7 @@ class ProblemTableTest {
     void theDashboardCountsEachGroupThatCannotBeWrittenOnce() throws IOException {
         // It adds these to the metric of the alert that is excluded here.
         assertEquals(
-                those(reason -> !reason.alert().name().equals(Optional.of("BrokerGroupWithoutMaster"))
+                those(reason -> !alertOf(reason).equals(Optional.of("BrokerGroupWithoutMaster"))
                         && (reason.effect() == Effect.NO_WRITES || reason.effect() == Effect.FAILING_SENDS)),
                 selected(read("conf/grafana/mqcontroller.json")));
     }
@@ -94,7 +96,7 @@ class ProblemTableTest {
     @Test
     void anEffectThatFailsTheHealthCheckIsWorseThanAllThatPassIt() {
         List<Boolean> passes = Stream.of(Reason.values())
-                .map(reason -> reason.effect().health() == Health.PASSES)
+                .map(reason -> !reason.effect().failsHealth())
                 .toList();
         assertEquals(passes.stream().sorted().toList(), passes);
     }
@@ -109,10 +111,9 @@ class ProblemTableTest {
                             reason.effect().severity().code(),
                             "`" + reason.state().name().toLowerCase(Locale.ROOT) + "`",
                             find("\"state\\." + reason.condition().code() + "\": \\{ \"en\": \"([^\"]+)", texts),
-                            reason.effect().health() == Health.FAILS ? "1" : "0",
+                            reason.effect().failsHealth() ? "1" : "0",
                             reason.check().name().toLowerCase(Locale.ROOT).replace('_', ' '),
-                            reason.alert()
-                                    .name()
+                            alertOf(reason)
                                     .map(name -> "[" + name + "](runbooks/" + name + ".md)")
                                     .orElse("none"))
                     .collect(Collectors.joining(" | ", "| ", " |")));
@@ -123,6 +124,14 @@ class ProblemTableTest {
                 section.lines().filter(line -> line.startsWith("| `")).collect(Collectors.joining("\n")));
     }
 
+    /** A problem's alert has the name of its runbook, with these exceptions. */
+    private static Optional<String> alertOf(Reason reason) {
+        if (WITHOUT_ALERT.contains(reason)) {
+            return Optional.empty();
+        }
+        return Optional.of(reason == Reason.FAILOVER_PAUSED ? "BrokerGroupWithoutMaster" : reason.runbook());
+    }
+
     private static List<Rule> rules() throws IOException {
         return Stream.of(read("conf/prometheus/rules.yml").split("- alert: ", -1))
                 .skip(1)
@@ -131,7 +140,7 @@ class ProblemTableTest {
     }
 
     private static Set<Reason> reportedBy(Rule rule) {
-        return those(reason -> reason.alert().name().equals(Optional.of(rule.name())));
+        return those(reason -> alertOf(reason).equals(Optional.of(rule.name())));
     }
 
     private static Set<Reason> those(Predicate<Reason> wanted) {

@@ -18,7 +18,6 @@ import io.mqcontroller.controller.reports.GroupInputs.Particulars;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Fitness;
-import io.mqcontroller.controller.state.GroupProblem.Health;
 import io.mqcontroller.controller.state.GroupProblem.Reason;
 import io.mqcontroller.controller.state.Lifecycle;
 import io.mqcontroller.controller.state.LossTotal;
@@ -293,7 +292,7 @@ public final class GroupStatusBuilder {
                 .setCode(reason.name())
                 .setSeverity(reason.effect().severity().code())
                 .setSinceWallMs(problem.sinceWallMs())
-                .setFailsHealth(reason.effect().health() == Health.FAILS)
+                .setFailsHealth(reason.effect().failsHealth())
                 .setCheck(reason.check().name())
                 .build());
     }

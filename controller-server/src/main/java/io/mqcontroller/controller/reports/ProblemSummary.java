@@ -4,7 +4,6 @@ import io.mqcontroller.controller.api.ControllerView;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.GroupProblem.Effect;
-import io.mqcontroller.controller.state.GroupProblem.Health;
 import io.mqcontroller.controller.state.GroupProblem.Reason;
 import io.mqcontroller.controller.state.GroupProblem.Severity;
 import io.mqcontroller.proto.controller.GroupProblem;
@@ -99,7 +98,7 @@ final class ProblemSummary {
 
     /** A new group is no outage, unless no group has ever served. */
     private boolean failsHealth(int groups) {
-        return worst.firstKey().reason().effect().health() == Health.FAILS
+        return worst.firstKey().reason().effect().failsHealth()
                 || affected.getOrDefault(Effect.NO_FIRST_MASTER, Affected.NONE).groups() == groups;
     }
 

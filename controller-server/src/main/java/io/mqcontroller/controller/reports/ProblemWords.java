@@ -90,7 +90,7 @@ public final class ProblemWords {
                         + RUNBOOKS
                         + (suspect.isPresent()
                                 ? RejectedHistory.RUNBOOK
-                                : problem.reason().alert().runbook()))
+                                : problem.reason().runbook()))
                 .setMaster(StateMessages.id(group.master()))
                 .addAllSyncStateSet(StateMessages.ids(group.syncStateSet().members()));
         suspect.ifPresent(_ -> message.putValues("suspectMaster", master()));

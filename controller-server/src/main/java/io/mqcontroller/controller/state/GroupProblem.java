@@ -31,13 +31,6 @@ public final class GroupProblem {
         }
     }
 
-    /** What a problem means for {@code mqctl health}, which asks whether groups serve their clients now. */
-    public enum Health {
-        PASSES,
-        /** It exits with 1. */
-        FAILS
-    }
-
     /** The state of a group in {@code mqctl}. Its name is a value of the JSON. */
     public enum State {
         /** It accepts writes, and nothing speaks against a replica. */
@@ -69,49 +62,28 @@ public final class GroupProblem {
         BLOCKS
     }
 
-    /**
-     * Names the alert in {@code conf/prometheus/rules.yml} that reports a problem, and the page that says what to do.
-     *
-     * @param runbook in {@code docs/runbooks}, without the extension
-     */
-    public record Alert(Optional<String> name, String runbook) {
-        static Alert of(String name) {
-            return new Alert(Optional.of(name), name);
-        }
-
-        static Alert none(String runbook) {
-            return new Alert(Optional.empty(), runbook);
-        }
-
-        Alert withRunbook(String other) {
-            return new Alert(name, other);
-        }
-    }
-
-    /** What a problem does to the users of a group; the worst first. */
+    /** What a problem does to the users of a group; the worst first, because {@code mqctl health} sees only the worst of all groups. */
     public enum Effect {
-        NO_WRITES(Severity.CRITICAL, Health.FAILS),
-        FAILING_SENDS(Severity.CRITICAL, Health.FAILS),
-        FAILING_DELIVERIES(Severity.CRITICAL, Health.FAILS),
+        NO_WRITES(Severity.CRITICAL),
+        FAILING_SENDS(Severity.CRITICAL),
+        FAILING_DELIVERIES(Severity.CRITICAL),
         /** Unlike the other losses, it continues until an operator acts. */
-        DELETED_MESSAGES(Severity.CRITICAL, Health.FAILS),
-        LOST_MESSAGES(Severity.CRITICAL, Health.PASSES),
-        DROPPED_MESSAGES(Severity.CRITICAL, Health.PASSES),
-        NO_FIRST_MASTER(Severity.WARNING, Health.PASSES),
-        DAMAGED_LOG(Severity.WARNING, Health.PASSES),
-        LOW_DISK_SPACE(Severity.WARNING, Health.PASSES),
-        NO_SUCCESSOR(Severity.WARNING, Health.PASSES),
-        DUPLICATE_IDENTITY(Severity.WARNING, Health.PASSES),
-        NO_FAILOVER(Severity.WARNING, Health.PASSES),
-        NOT_WHOLE(Severity.INFO, Health.PASSES),
-        FAILED_CHECK(Severity.INFO, Health.PASSES);
+        DELETED_MESSAGES(Severity.CRITICAL),
+        LOST_MESSAGES(Severity.CRITICAL),
+        DROPPED_MESSAGES(Severity.CRITICAL),
+        NO_FIRST_MASTER(Severity.WARNING),
+        DAMAGED_LOG(Severity.WARNING),
+        LOW_DISK_SPACE(Severity.WARNING),
+        NO_SUCCESSOR(Severity.WARNING),
+        DUPLICATE_IDENTITY(Severity.WARNING),
+        NO_FAILOVER(Severity.WARNING),
+        NOT_WHOLE(Severity.INFO),
+        FAILED_CHECK(Severity.INFO);
 
         private final Severity severity;
-        private final Health health;
 
-        Effect(Severity severity, Health health) {
+        Effect(Severity severity) {
             this.severity = severity;
-            this.health = health;
         }
 
         /** Returns empty for a code that only a newer leader knows. */
@@ -121,8 +93,9 @@ public final class GroupProblem {
                     .findFirst();
         }
 
-        public Health health() {
-            return health;
+        /** Whether {@code mqctl health}, which asks whether groups serve their clients now, exits with 1. */
+        public boolean failsHealth() {
+            return compareTo(DELETED_MESSAGES) <= 0;
         }
 
         public Severity severity() {
@@ -136,156 +109,87 @@ public final class GroupProblem {
      */
     public enum Reason {
         /** It had a master; none is alive, and no replica can be elected. */
-        NO_MASTER(
-                Effect.NO_WRITES,
-                State.NO_MASTER,
-                GroupCondition.REJECTS,
-                Check.BLOCKS,
-                Alert.of("BrokerGroupWithoutMaster")),
+        NO_MASTER(Effect.NO_WRITES, State.NO_MASTER, GroupCondition.REJECTS, Check.BLOCKS, "BrokerGroupWithoutMaster"),
         /** Its master is gone, and automatic elections are paused. */
-        FAILOVER_PAUSED(
-                Effect.NO_WRITES,
-                State.NO_MASTER,
-                GroupCondition.REJECTS,
-                Check.BLOCKS,
-                Alert.of("BrokerGroupWithoutMaster").withRunbook("ElectionsPaused")),
+        FAILOVER_PAUSED(Effect.NO_WRITES, State.NO_MASTER, GroupCondition.REJECTS, Check.BLOCKS, "ElectionsPaused"),
         /** Its master is gone, and another replica is about to be elected. */
         ELECTION_WAITS(
-                Effect.NO_WRITES,
-                State.NO_MASTER,
-                GroupCondition.REJECTS,
-                Check.BLOCKS,
-                Alert.of("BrokerGroupWithoutMaster")),
+                Effect.NO_WRITES, State.NO_MASTER, GroupCondition.REJECTS, Check.BLOCKS, "BrokerGroupWithoutMaster"),
         /** Its recorded master is alive, but does not report that it accepts writes under the recorded epoch. */
         MASTER_NOT_CONFIRMED(
-                Effect.NO_WRITES,
-                State.NO_MASTER,
-                GroupCondition.REJECTS,
-                Check.BLOCKS,
-                Alert.of("MasterNotConfirmed")),
+                Effect.NO_WRITES, State.NO_MASTER, GroupCondition.REJECTS, Check.BLOCKS, "MasterNotConfirmed"),
         /** Its master rejects sends, because its disk is full or has failed, and no replica is fit to replace it. */
         STORE_REJECTS_WRITES(
-                Effect.NO_WRITES,
-                State.NO_MASTER,
-                GroupCondition.REJECTS,
-                Check.BLOCKS,
-                Alert.of("BrokerStoreRejectsWrites")),
+                Effect.NO_WRITES, State.NO_MASTER, GroupCondition.REJECTS, Check.BLOCKS, "BrokerStoreRejectsWrites"),
 
         /** Its master rejects sends, because fewer replicas than {@code minInSyncReplicas} are in sync. */
         TOO_FEW_IN_SYNC(
-                Effect.NO_WRITES,
-                State.NO_MASTER,
-                GroupCondition.REJECTS,
-                Check.BLOCKS,
-                Alert.of("TooFewInSyncReplicas")),
+                Effect.NO_WRITES, State.NO_MASTER, GroupCondition.REJECTS, Check.BLOCKS, "TooFewInSyncReplicas"),
         /** The {@code brokerPermission} of its master forbids writes. */
-        MASTER_READ_ONLY(Effect.NO_WRITES, State.NO_MASTER, GroupCondition.REJECTS, Check.FAILS, Alert.of("SendsFail")),
+        MASTER_READ_ONLY(Effect.NO_WRITES, State.NO_MASTER, GroupCondition.REJECTS, Check.FAILS, "SendsFail"),
         /** Most valid sends have failed for several seconds, whatever the cause. */
-        SENDS_FAIL(Effect.FAILING_SENDS, State.DEGRADED, GroupCondition.FAILING, Check.FAILS, Alert.of("SendsFail")),
+        SENDS_FAIL(Effect.FAILING_SENDS, State.DEGRADED, GroupCondition.FAILING, Check.FAILS, "SendsFail"),
         /** No name server gives producers a writable route to its master, or the master's address cannot be used. */
-        NO_ROUTE(Effect.FAILING_SENDS, State.DEGRADED, GroupCondition.FAILING, Check.FAILS, Alert.of("SendsFail")),
+        NO_ROUTE(Effect.FAILING_SENDS, State.DEGRADED, GroupCondition.FAILING, Check.FAILS, "SendsFail"),
         /** Its master rejects most valid pulls and pops, or its {@code brokerPermission} forbids them. */
-        PULLS_FAIL(
-                Effect.FAILING_DELIVERIES,
-                State.DEGRADED,
-                GroupCondition.STUCK,
-                Check.FAILS,
-                Alert.of("DeliveriesFail")),
+        PULLS_FAIL(Effect.FAILING_DELIVERIES, State.DEGRADED, GroupCondition.STUCK, Check.FAILS, "DeliveriesFail"),
         /** Its master has not delivered a timed, delayed or popped message, or checked a transaction, long after that was due. */
         DELIVERIES_OVERDUE(
-                Effect.FAILING_DELIVERIES,
-                State.DEGRADED,
-                GroupCondition.STUCK,
-                Check.FAILS,
-                Alert.of("DeliveriesFail")),
+                Effect.FAILING_DELIVERIES, State.DEGRADED, GroupCondition.STUCK, Check.FAILS, "DeliveriesFail"),
         /** A replica has recently deleted messages that a consumer group had not read. */
-        MESSAGES_DELETED(
-                Effect.DELETED_MESSAGES, State.OK, GroupCondition.LOST, Check.BY_REPLICAS, Alert.of("MessagesLost")),
+        MESSAGES_DELETED(Effect.DELETED_MESSAGES, State.OK, GroupCondition.LOST, Check.BY_REPLICAS, "MessagesLost"),
         /** It has an open loss of messages that may have been acknowledged. */
-        MESSAGES_LOST(Effect.LOST_MESSAGES, State.OK, GroupCondition.LOST, Check.BY_REPLICAS, Alert.of("MessagesLost")),
+        MESSAGES_LOST(Effect.LOST_MESSAGES, State.OK, GroupCondition.LOST, Check.BY_REPLICAS, "MessagesLost"),
         /** A replica has recently given up pending messages that were acknowledged. */
-        MESSAGES_DROPPED(
-                Effect.DROPPED_MESSAGES, State.OK, GroupCondition.LOST, Check.BY_REPLICAS, Alert.of("MessagesLost")),
+        MESSAGES_DROPPED(Effect.DROPPED_MESSAGES, State.OK, GroupCondition.LOST, Check.BY_REPLICAS, "MessagesLost"),
         /** It has never had a master. */
         FIRST_ELECTION_WAITS(
-                Effect.NO_FIRST_MASTER,
-                State.NEW,
-                GroupCondition.FRESH,
-                Check.BLOCKS,
-                Alert.none("BrokerGroupWithoutMaster")),
+                Effect.NO_FIRST_MASTER, State.NEW, GroupCondition.FRESH, Check.BLOCKS, "BrokerGroupWithoutMaster"),
         /** The log of a replica holds damaged data. */
-        LOG_DAMAGED(
-                Effect.DAMAGED_LOG, State.DEGRADED, GroupCondition.DAMAGED, Check.BY_REPLICAS, Alert.of("LogDamaged")),
+        LOG_DAMAGED(Effect.DAMAGED_LOG, State.DEGRADED, GroupCondition.DAMAGED, Check.BY_REPLICAS, "LogDamaged"),
         /** The disk of a replica is close to the limit at which its store rejects sends. */
         DISK_NEARLY_FULL(
-                Effect.LOW_DISK_SPACE,
-                State.OK,
-                GroupCondition.RISK,
-                Check.BY_REPLICAS,
-                Alert.of("BrokerDiskNearlyFull")),
+                Effect.LOW_DISK_SPACE, State.OK, GroupCondition.RISK, Check.BY_REPLICAS, "BrokerDiskNearlyFull"),
 
         /** Besides the master no replica is alive, fit and in the SyncStateSet. */
         NO_OTHER_IN_SYNC(
-                Effect.NO_SUCCESSOR,
-                State.DEGRADED,
-                GroupCondition.RISK,
-                Check.BY_REPLICAS,
-                Alert.of("SyncStateSetOfOne")),
+                Effect.NO_SUCCESSOR, State.DEGRADED, GroupCondition.RISK, Check.BY_REPLICAS, "SyncStateSetOfOne"),
         /** A second broker runs with the identity of a replica, and is rejected. */
         IDENTITY_CONFLICT(
                 Effect.DUPLICATE_IDENTITY,
                 State.DEGRADED,
                 GroupCondition.DEGRADED,
                 Check.BY_REPLICAS,
-                Alert.of("BrokerIdentityConflict")),
+                "BrokerIdentityConflict"),
         /** An operator has paused its automatic elections. */
-        ELECTIONS_PAUSED(
-                Effect.NO_FAILOVER, State.OK, GroupCondition.PAUSED, Check.BY_REPLICAS, Alert.of("ElectionsPaused")),
+        ELECTIONS_PAUSED(Effect.NO_FAILOVER, State.OK, GroupCondition.PAUSED, Check.BY_REPLICAS, "ElectionsPaused"),
         /** It has a single replica. */
-        ONE_REPLICA(
-                Effect.NO_SUCCESSOR, State.OK, GroupCondition.SINGLE, Check.BY_REPLICAS, Alert.of("SyncStateSetOfOne")),
+        ONE_REPLICA(Effect.NO_SUCCESSOR, State.OK, GroupCondition.SINGLE, Check.BY_REPLICAS, "SyncStateSetOfOne"),
         /** A slave could be elected, but would reject sends for its {@code minInSyncReplicas}. */
         TOO_FEW_AFTER_FAILOVER(
-                Effect.NO_SUCCESSOR,
-                State.DEGRADED,
-                GroupCondition.RISK,
-                Check.BY_REPLICAS,
-                Alert.none("TooFewInSyncReplicas")),
+                Effect.NO_SUCCESSOR, State.DEGRADED, GroupCondition.RISK, Check.BY_REPLICAS, "TooFewInSyncReplicas"),
         /** A replica is dead, and others could take over. */
-        REPLICA_DEAD(
-                Effect.NOT_WHOLE, State.DEGRADED, GroupCondition.BEHIND, Check.BY_REPLICAS, Alert.of("ReplicaDead")),
+        REPLICA_DEAD(Effect.NOT_WHOLE, State.DEGRADED, GroupCondition.BEHIND, Check.BY_REPLICAS, "ReplicaDead"),
         /** A replica is alive and not in the SyncStateSet, and others could take over. */
         REPLICA_NOT_IN_SYNC(
-                Effect.NOT_WHOLE,
-                State.DEGRADED,
-                GroupCondition.BEHIND,
-                Check.BY_REPLICAS,
-                Alert.none("SyncStateSetOfOne")),
+                Effect.NOT_WHOLE, State.DEGRADED, GroupCondition.BEHIND, Check.BY_REPLICAS, "SyncStateSetOfOne"),
         /** A slave in the SyncStateSet is unfit or lacks unconsumed messages, and others could take over. */
-        REPLICA_UNFIT(
-                Effect.NOT_WHOLE, State.DEGRADED, GroupCondition.DEGRADED, Check.BY_REPLICAS, Alert.of("SlaveUnfit")),
+        REPLICA_UNFIT(Effect.NOT_WHOLE, State.DEGRADED, GroupCondition.DEGRADED, Check.BY_REPLICAS, "SlaveUnfit"),
         /** An agent cannot use a name server or another replica, its disk is slow, or its clock differs. */
-        CHECK_FAILED(
-                Effect.FAILED_CHECK,
-                State.DEGRADED,
-                GroupCondition.DEGRADED,
-                Check.BY_REPLICAS,
-                Alert.none("SendsFail"));
+        CHECK_FAILED(Effect.FAILED_CHECK, State.DEGRADED, GroupCondition.DEGRADED, Check.BY_REPLICAS, "SendsFail");
 
         private final Effect effect;
         private final State state;
         private final GroupCondition condition;
         private final Check check;
+        private final String runbook;
 
-        @SuppressWarnings("ImmutableEnumChecker") // A record of strings.
-        private final Alert alert;
-
-        Reason(Effect effect, State state, GroupCondition condition, Check check, Alert alert) {
+        Reason(Effect effect, State state, GroupCondition condition, Check check, String runbook) {
             this.effect = effect;
             this.state = state;
             this.condition = condition;
             this.check = check;
-            this.alert = alert;
+            this.runbook = runbook;
         }
 
         /** Returns empty for "", and for a code that only a newer leader knows. */
@@ -319,8 +223,9 @@ public final class GroupProblem {
             return check;
         }
 
-        public Alert alert() {
-            return alert;
+        /** The page in {@code docs/runbooks} that says what to do, without the extension. Most are named after their alert. */
+        public String runbook() {
+            return runbook;
         }
     }
 }

@@ -3,7 +3,6 @@ package io.mqcontroller.mqctl.group;
 import io.mqcontroller.controller.reports.GroupStates;
 import io.mqcontroller.controller.state.GroupProblem.Check;
 import io.mqcontroller.controller.state.GroupProblem.Effect;
-import io.mqcontroller.controller.state.GroupProblem.Health;
 import io.mqcontroller.controller.state.GroupProblem.Reason;
 import io.mqcontroller.proto.controller.GroupProblems;
 import io.mqcontroller.proto.controller.GroupStatus;
@@ -57,7 +56,7 @@ public final class OlderLeader {
             return summary.getFailsHealth();
         }
         return Effect.of(summary.getCode())
-                .map(worst -> worst.health() == Health.FAILS
+                .map(worst -> worst.failsHealth()
                         || (worst == Effect.NO_FIRST_MASTER && summary.getAffected() == summary.getGroups()))
                 .orElse(!summary.getCode().equals("ALL_WELL"));
     }

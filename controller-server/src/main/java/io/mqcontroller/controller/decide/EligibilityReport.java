@@ -180,11 +180,9 @@ public final class EligibilityReport {
     /** Why this replica can't become master, with the cause that its agent reports; {@code cause} is empty if it reports none. */
     public static Explanation explain(BrokerGroup group, LivenessView live, BrokerId target, String cause) {
         Explanation plain = explain(group, live, target);
-        boolean byOwnReport = plain.why()
-                .filter(why -> why == Why.UNFIT || why == Why.RESIGNED)
-                .isPresent();
-        return byOwnReport && !cause.isEmpty()
-                ? Explanation.of(plain.why().get(), plain.text() + ": " + cause, "cause", cause)
+        Why why = Why.valueOf(plain.reason().getCode());
+        return (why == Why.UNFIT || why == Why.RESIGNED) && !cause.isEmpty()
+                ? Explanation.of(why, plain.text() + ": " + cause, "cause", cause)
                 : plain;
     }
 

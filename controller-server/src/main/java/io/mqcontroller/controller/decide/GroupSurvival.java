@@ -5,12 +5,12 @@ import io.mqcontroller.controller.decide.SurvivalRules.Damage;
 import io.mqcontroller.controller.decide.SurvivalRules.Outage;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
-import io.mqcontroller.controller.state.Durability;
 import io.mqcontroller.controller.state.Outlook;
 import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.controller.state.Survival;
 import io.mqcontroller.controller.state.Survival.Failure;
 import io.mqcontroller.controller.state.Survival.Obstacle;
+import io.mqcontroller.proto.controller.DurabilitySettings;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -38,7 +38,7 @@ public final class GroupSurvival {
      * @param zone "" if it is not known
      * @param source the IP address from which it connects; "" if it is not known
      */
-    public record Setup(Optional<Durability> durability, String zone, String source) {}
+    public record Setup(Optional<DurabilitySettings> durability, String zone, String source) {}
 
     /** Holds the answers for the loss of a machine or zone, with all that runs there. */
     public record Place(String name, Quorum.Hit controllers, Answers answers) {}
@@ -141,7 +141,7 @@ public final class GroupSurvival {
         return Outlook.YES.andIf(
                 group.syncStateSet().members().stream()
                         .flatMap(id -> setups.apply(id).durability().stream())
-                        .anyMatch(own -> own.minInSyncReplicas() <= largest),
+                        .anyMatch(own -> own.getMinInSyncReplicas() <= largest),
                 Obstacle.MINIMUM_IN_ONE_ZONE);
     }
 

@@ -2,12 +2,12 @@ package io.mqcontroller.controller.decide;
 
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
-import io.mqcontroller.controller.state.Durability;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.Outlook;
 import io.mqcontroller.controller.state.Survival.Obstacle;
 import io.mqcontroller.controller.state.Survival.Verdict;
+import io.mqcontroller.proto.controller.DurabilitySettings;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,7 +24,7 @@ public final class SurvivalRules {
     private final GroupAssessment assessment;
     private final BrokerGroup group;
     private final LivenessView live;
-    private final Function<BrokerId, Optional<Durability>> settings;
+    private final Function<BrokerId, Optional<DurabilitySettings>> settings;
     private final Quorum quorum;
     private final boolean acceptsWrites;
     private final List<BrokerId> nonLearners;
@@ -63,7 +63,8 @@ public final class SurvivalRules {
     /** @param clean whether it has every message that it has confirmed */
     private record Member(BrokerId id, boolean clean, boolean lacksBacklog, boolean canTakeOver) {}
 
-    public SurvivalRules(GroupAssessment assessment, Function<BrokerId, Optional<Durability>> settings, Quorum quorum) {
+    public SurvivalRules(
+            GroupAssessment assessment, Function<BrokerId, Optional<DurabilitySettings>> settings, Quorum quorum) {
         this.assessment = assessment;
         this.settings = settings;
         this.quorum = quorum;
@@ -75,7 +76,7 @@ public final class SurvivalRules {
                 .toList();
         unreplicatedFeatures = nonLearners.stream()
                 .flatMap(id -> settings.apply(id).stream())
-                .flatMap(known -> known.unreplicatedFeatures().stream())
+                .flatMap(known -> known.getUnreplicatedFeaturesList().stream())
                 .distinct()
                 .toList();
         Candidates candidates = new Candidates(group, live);
@@ -126,7 +127,7 @@ public final class SurvivalRules {
                 .andIf(!successorIsClean && electsOutsider(_ -> true), Obstacle.UNCLEAN_ELECTIONS);
         if (outage.damage() == Damage.POWER_CUT) {
             for (BrokerId id : group.syncStateSet().members()) {
-                found = found.and(bySettings(id, own -> Outlook.YES.andIf(!own.syncFlush(), Obstacle.ASYNC_FLUSH)));
+                found = found.and(bySettings(id, own -> Outlook.YES.andIf(!own.getSyncFlush(), Obstacle.ASYNC_FLUSH)));
             }
         }
         return found.andIf(
@@ -135,14 +136,14 @@ public final class SurvivalRules {
     }
 
     /** Without all-ack any connected replica counts as a copy, even a learner, and another one may be elected. */
-    private Outlook acknowledgement(Durability master) {
-        if (master.allAck()) {
+    private Outlook acknowledgement(DurabilitySettings master) {
+        if (master.getAllAck()) {
             return Outlook.YES;
-        } else if (master.inSyncReplicas() <= 1) {
+        } else if (master.getInSyncReplicas() <= 1) {
             return Outlook.of(Obstacle.ASYNC_REPLICATION);
         }
         return Outlook.of(
-                master.inSyncReplicas() < group.replicas().size() ? Obstacle.PARTIAL_ACK : Obstacle.ACK_BY_COUNT);
+                master.getInSyncReplicas() < group.replicas().size() ? Obstacle.PARTIAL_ACK : Obstacle.ACK_BY_COUNT);
     }
 
     private Outlook writes(Outage outage) {
@@ -179,7 +180,7 @@ public final class SurvivalRules {
             // A restarted master is elected again, unless another member has a longer log.
             return copiesFor(master(), left, gone)
                     .and(bySettings(
-                            master(), own -> Outlook.YES.andIf(!own.syncFlush(), Obstacle.PAUSED_WITHOUT_FLUSH)));
+                            master(), own -> Outlook.YES.andIf(!own.getSyncFlush(), Obstacle.PAUSED_WITHOUT_FLUSH)));
         }
         // An election does not look at minInSyncReplicas, so every possible winner must be able to write.
         return left.stream()
@@ -207,8 +208,8 @@ public final class SurvivalRules {
         return bySettings(
                 master,
                 own -> Outlook.YES
-                        .andIf(left.size() < own.minInSyncReplicas(), Obstacle.BELOW_MINIMUM)
-                        .andIf(!own.allAck() && running < own.inSyncReplicas(), Obstacle.TOO_FEW_COPIES));
+                        .andIf(left.size() < own.getMinInSyncReplicas(), Obstacle.BELOW_MINIMUM)
+                        .andIf(!own.getAllAck() && running < own.getInSyncReplicas(), Obstacle.TOO_FEW_COPIES));
     }
 
     /** Whether the master continues although it gets no lease, and cannot remove an absent member from its SyncStateSet. */
@@ -216,9 +217,9 @@ public final class SurvivalRules {
         if (!hasAgent(master())) {
             return Outlook.YES.andIf(memberIsAbsent, Obstacle.NOT_REPORTED);
         }
-        Outlook found = bySettings(master(), own -> switch (own.leaseMode()) {
+        Outlook found = bySettings(master(), own -> switch (own.getLeaseMode()) {
             case "safe" -> memberIsAbsent ? Outlook.of(Obstacle.NO_QUORUM) : peerConfirmation(own);
-            case "available" -> Outlook.YES.andIf(memberIsAbsent && own.allAck(), Obstacle.NO_QUORUM);
+            case "available" -> Outlook.YES.andIf(memberIsAbsent && own.getAllAck(), Obstacle.NO_QUORUM);
             case "strict" -> Outlook.of(Obstacle.STRICT_LEASE);
             default -> Outlook.of(Obstacle.NOT_REPORTED);
         });
@@ -226,12 +227,12 @@ public final class SurvivalRules {
                 .andIf(assessment.switchingTo().isPresent(), Obstacle.SWITCHOVER_UNDER_WAY);
     }
 
-    private Outlook peerConfirmation(Durability master) {
+    private Outlook peerConfirmation(DurabilitySettings master) {
         Outlook found = Outlook.YES;
         for (Member peer : members(member -> !group.isMaster(member.id()))) {
             found = found.and(
                     hasAgent(peer.id())
-                            ? bySettings(peer.id(), own -> confirmation(master.leaseMs(), own.leaseMs()))
+                            ? bySettings(peer.id(), own -> confirmation(master.getLeaseMs(), own.getLeaseMs()))
                             : Outlook.of(Obstacle.PEER_CANNOT_CONFIRM));
         }
         return found;
@@ -249,7 +250,7 @@ public final class SurvivalRules {
                 && nonLearners.stream().anyMatch(id -> !group.syncStateSet().contains(id) && such.test(id));
     }
 
-    private Outlook bySettings(BrokerId id, Function<Durability, Outlook> rule) {
+    private Outlook bySettings(BrokerId id, Function<DurabilitySettings, Outlook> rule) {
         return settings.apply(id).map(rule).orElseGet(() -> Outlook.of(Obstacle.NOT_REPORTED));
     }
 

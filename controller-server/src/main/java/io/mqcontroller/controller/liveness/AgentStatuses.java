@@ -46,7 +46,7 @@ public final class AgentStatuses {
         /** Whether the clock of another replica differed at the newest heartbeat. */
         private boolean clocksDiffer;
 
-        private void take(AgentHeartbeat heartbeat, Interner<DurabilitySettings, DurabilitySettings> settings) {
+        private void take(AgentHeartbeat heartbeat, Interner<DurabilitySettings> settings) {
             role = heartbeat.role();
             boolean blocked = heartbeat.known().writesBlocked();
             writableEpoch = role == AgentRole.MASTER && !blocked ? heartbeat.roleEpoch() : -1;
@@ -74,7 +74,7 @@ public final class AgentStatuses {
     private final StartingBrokers starting = new StartingBrokers();
 
     /** Most brokers have the same settings, which are the largest part of a status. */
-    private final Interner<DurabilitySettings, DurabilitySettings> settings = Interner.of(1_000);
+    private final Interner<DurabilitySettings> settings = new Interner<>(1_000);
 
     /** What the leader's wall clock showed when its monotonic clock was 0. */
     private long leaderOriginMs;

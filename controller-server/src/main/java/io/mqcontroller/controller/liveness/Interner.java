@@ -7,25 +7,19 @@ import org.jspecify.annotations.NullMarked;
 
 /** Lets equal immutable values share one object, because most groups have the same settings and judgements. Not thread safe. */
 @NullMarked
-public final class Interner<K, V> {
+public final class Interner<T> {
     private final int capacity;
-    private final Function<K, V> create;
-    private final Map<K, V> known = new HashMap<>();
+    private final Map<T, T> known = new HashMap<>();
 
     /** @param capacity a full table starts empty again, which only costs some sharing */
-    public Interner(int capacity, Function<K, V> create) {
+    public Interner(int capacity) {
         this.capacity = capacity;
-        this.create = create;
     }
 
-    public static <T> Interner<T, T> of(int capacity) {
-        return new Interner<>(capacity, Function.identity());
-    }
-
-    public V intern(K key) {
+    public T intern(T value) {
         if (known.size() >= capacity) {
             known.clear();
         }
-        return known.computeIfAbsent(key, create);
+        return known.computeIfAbsent(value, Function.identity());
     }
 }

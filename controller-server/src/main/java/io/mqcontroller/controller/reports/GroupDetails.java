@@ -232,12 +232,12 @@ public final class GroupDetails {
                 .setLeaseLeftMs(leases.leftMs(group, clock.nowMs()))
                 .setLeaseGivenBack(leases.table().isGivenBack(group))
                 .setTrouble(trouble.text())
-                .setTroubleReason(StateMessages.of(trouble))
+                .setTroubleReason(trouble.reason())
                 .clearReplicas();
         addForecasts(message.getAssessmentBuilder(), assessment, query.options());
         for (int i = 0; i < inputs.replicas().size(); i++) {
             message.addReplicas(details(assessment, judged.status().getReplicas(i))
-                    .setLag(StateMessages.of(reading.counters().get(i).lag())));
+                    .setLag(reading.counters().get(i).lag()));
         }
         if (message.hasProblem()) {
             message.setProblem(builder.explain(judged, message.getProblem(), query.site()));
@@ -273,14 +273,16 @@ public final class GroupDetails {
                 .setConfirmOffset(life.confirmOffset())
                 .setPriority(report.priority())
                 .setNotElectable(notElectable.text())
-                .setNotElectableReason(StateMessages.of(notElectable))
+                .setNotElectableReason(notElectable.reason())
                 .setNotInSync(notInSync.text())
-                .setNotInSyncReason(StateMessages.of(notInSync))
+                .setNotInSyncReason(notInSync.reason())
                 .setLeaseRemainingMs(agents.leaseRemainingMs(key));
         if (report.alive() && agents.registeredMs(key) > 0) {
             message.setRegisteredMs(agents.registeredMs(key) + report.silentMs());
         }
-        StateMessages.ifKnown(report.candidacy().minOffset(), message::setMinOffset);
+        if (report.candidacy().minOffset() >= 0) {
+            message.setMinOffset(report.candidacy().minOffset());
+        }
         life.through().forEach(node -> message.addHeardThrough(node.value()));
         addMeasurements(message, agents.withoutLease(key));
         assessment.health().clockSkewMs(id).ifPresent(message::setClockSkewMs);

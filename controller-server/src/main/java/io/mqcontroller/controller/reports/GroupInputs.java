@@ -1,7 +1,6 @@
 package io.mqcontroller.controller.reports;
 
 import io.mqcontroller.controller.api.Flapping;
-import io.mqcontroller.controller.api.SlaveLag;
 import io.mqcontroller.controller.decide.ElectionPolicy;
 import io.mqcontroller.controller.decide.GroupAssessment.Finding;
 import io.mqcontroller.controller.decide.Quorum;
@@ -16,6 +15,7 @@ import io.mqcontroller.controller.state.Lifecycle;
 import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.ReplicaState;
 import io.mqcontroller.controller.state.Unfitness;
+import io.mqcontroller.proto.controller.SlaveLag;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,7 +1,6 @@
 package io.mqcontroller.controller.reports;
 
 import io.mqcontroller.controller.api.Flapping;
-import io.mqcontroller.controller.api.SlaveLag;
 import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.decide.Quorum;
 import io.mqcontroller.controller.liveness.AgentCondition;
@@ -27,6 +26,8 @@ import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.controller.state.ReplicaReport;
 import io.mqcontroller.controller.state.ReplicaState;
 import io.mqcontroller.proto.controller.AgentStatus;
+import io.mqcontroller.proto.controller.LagSource;
+import io.mqcontroller.proto.controller.SlaveLag;
 import io.mqcontroller.proto.controller.SlaveStatus;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -135,7 +136,7 @@ public final class GroupReader {
             // The log of a dead master does not grow, so a lag behind it says nothing.
             SlaveLag lag = masterAlive && !group.isMaster(replica.id())
                     ? lags.of(group, replica.id(), clock.nowMs())
-                    : SlaveLag.UNKNOWN;
+                    : SlaveLags.UNKNOWN;
             OfReplica inputs = read(group, replica, key, live, lag);
             replicas.add(inputs);
             AgentStatus status = agents.withoutLease(key);
@@ -194,7 +195,7 @@ public final class GroupReader {
                 false,
                 "",
                 Link.NONE,
-                SlaveLag.UNKNOWN,
+                SlaveLags.UNKNOWN,
                 List.of(),
                 Optional.empty());
     }
@@ -224,7 +225,7 @@ public final class GroupReader {
                         .filter(SlaveStatus::getConnected)
                         .map(GroupReader::linkOf)
                         .orElse(Link.NONE),
-                lag.rounded(),
+                SlaveLags.rounded(lag),
                 copies.isEmpty() ? List.of() : copies.getOrDefault(key, List.of()),
                 agents.conditionOf(key, group.masterEpoch()));
     }
@@ -238,7 +239,7 @@ public final class GroupReader {
     private ReplicaState stateOf(BrokerGroup group, BrokerId id, ReplicaReport report, SlaveLag lag) {
         if (!report.alive()) {
             return ReplicaState.DEAD;
-        } else if (lag.source() == SlaveLag.Source.NOT_CONNECTED) {
+        } else if (lag.getSource() == LagSource.NOT_CONNECTED) {
             return ReplicaState.DISCONNECTED;
         } else if (agents.isCatchingUp(group, id)) {
             return ReplicaState.COPYING;

@@ -4,11 +4,9 @@ import static io.mqcontroller.controller.reports.StateMessages.id;
 import static io.mqcontroller.controller.reports.StateMessages.ids;
 
 import com.google.protobuf.Message;
-import io.mqcontroller.controller.api.SlaveLag;
 import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.decide.GroupAssessment.Finding;
 import io.mqcontroller.controller.history.Observations;
-import io.mqcontroller.controller.liveness.Absence;
 import io.mqcontroller.controller.liveness.AgentCondition;
 import io.mqcontroller.controller.liveness.Interner;
 import io.mqcontroller.controller.liveness.LoopClock;
@@ -27,9 +25,7 @@ import io.mqcontroller.proto.controller.AgentRole;
 import io.mqcontroller.proto.controller.Assessment;
 import io.mqcontroller.proto.controller.GroupProblem;
 import io.mqcontroller.proto.controller.GroupStatus;
-import io.mqcontroller.proto.controller.Observation;
 import io.mqcontroller.proto.controller.ReplicaStatus;
-import io.mqcontroller.proto.controller.Risk;
 import io.mqcontroller.proto.controller.UnfitCode;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -58,11 +54,7 @@ public final class GroupStatusBuilder {
 
     private final LoopClock clock;
     private final GroupAssessor assessor;
-    private final Interner<Message, Message> messages = Interner.of(SHARED_MESSAGES);
-    private final Interner<RiskRules.Found, Risk> risks = new Interner<>(SHARED_MESSAGES, RiskRules.Found::message);
-    private final Interner<SlaveLag, io.mqcontroller.proto.controller.SlaveLag> lags =
-            new Interner<>(SHARED_MESSAGES, StateMessages::of);
-    private final Interner<Absence, Observation> absences = new Interner<>(SHARED_MESSAGES, Observations::of);
+    private final Interner<Message> messages = new Interner<>(SHARED_MESSAGES);
     private final Map<GroupShape, Judgement> byShape = new HashMap<>();
     private GroupInputs.@Nullable Cluster clusterOfShapes;
     private long judgements;
@@ -139,7 +131,7 @@ public final class GroupStatusBuilder {
             findings.forEach(finding -> verdict.addProblems(finding.reason().name()));
             status.setAssessment(shared(verdict.build()));
             survival(status, inputs, assessment);
-            RiskRules.of(inputs, status.getSurvivesList()).forEach(risk -> status.addRisks(risks.intern(risk)));
+            RiskRules.of(inputs, status.getSurvivesList()).forEach(risk -> status.addRisks(shared(risk)));
         }
         return new Judgement(inputs.replicas(), findings, status.build());
     }
@@ -197,7 +189,7 @@ public final class GroupStatusBuilder {
                 .setDrained(replica.drained())
                 .setDrainedAtWallMs(replica.drainedAtWallMs())
                 .setCertificateExpiryMs(particulars.certificateExpiryMs());
-        particulars.absence().map(absences::intern).ifPresent(status::setDown);
+        particulars.absence().map(absence -> shared(Observations.of(absence))).ifPresent(status::setDown);
         return status;
     }
 
@@ -209,7 +201,7 @@ public final class GroupStatusBuilder {
                 .setLearner(inputs.fitness() == Fitness.LEARNER)
                 .setZone(inputs.zone())
                 .addAllRejectedCopies(inputs.copies())
-                .setRoughLag(lags.intern(inputs.roughLag()))
+                .setRoughLag(inputs.roughLag())
                 .setLacksBacklog(assessment.lacksBacklog(id))
                 .setCanTakeOver(slave && assessment.canTakeOver(id))
                 .setSwitchoverTarget(slave

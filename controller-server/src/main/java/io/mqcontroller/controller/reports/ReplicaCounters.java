@@ -1,6 +1,5 @@
 package io.mqcontroller.controller.reports;
 
-import io.mqcontroller.controller.api.SlaveLag;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.LogComparison;
@@ -10,6 +9,7 @@ import io.mqcontroller.proto.controller.PullCounts;
 import io.mqcontroller.proto.controller.ReplicaHealth;
 import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.SendCounts;
+import io.mqcontroller.proto.controller.SlaveLag;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
@@ -24,7 +24,7 @@ record ReplicaCounters(
         SlaveLag lag,
         @Nullable ReplicaHealth health,
         @Nullable LogComparison log) {
-    private static final ReplicaCounters NONE = new ReplicaCounters(SlaveLag.UNKNOWN, null, null);
+    private static final ReplicaCounters NONE = new ReplicaCounters(SlaveLags.UNKNOWN, null, null);
 
     static ReplicaCounters of(SlaveLag lag, AgentStatus status) {
         ReplicaHealth health = status.getHealth();
@@ -35,7 +35,7 @@ record ReplicaCounters(
                 || health.hasRetentionHold();
         LogComparison log = status.getLogComparison();
         boolean differed = log.getState() == LogState.LOG_DAMAGED || log.hasDifferenceMsAgo();
-        return measures || differed || !lag.equals(SlaveLag.UNKNOWN)
+        return measures || differed || !lag.equals(SlaveLags.UNKNOWN)
                 ? new ReplicaCounters(lag, measures ? health : null, differed ? log : null)
                 : NONE;
     }
@@ -65,7 +65,7 @@ record ReplicaCounters(
     }
 
     private ReplicaStatus.Builder addTo(ReplicaStatus status) {
-        ReplicaStatus.Builder replica = status.toBuilder().setLag(StateMessages.of(lag));
+        ReplicaStatus.Builder replica = status.toBuilder().setLag(lag);
         if (health != null) {
             replica.setHealth(health);
         }

@@ -5,6 +5,7 @@ import io.mqcontroller.controller.decide.RiskKind;
 import io.mqcontroller.controller.liveness.AgentCondition;
 import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.reports.GroupInputs.OfReplica;
+import io.mqcontroller.controller.state.Explanation;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.Lifecycle;
 import io.mqcontroller.controller.state.Replica;
@@ -39,29 +40,14 @@ final class RiskRules {
     private static final Pattern NUMBER = Pattern.compile("\\d{1,10}");
 
     private final GroupInputs inputs;
-    private final List<Found> found = new ArrayList<>();
-
-    /** A risk that is cheaper to build and to compare than its message. */
-    record Found(RiskKind kind, String text, String remedy, List<String> namesAndValues) {
-        Risk message() {
-            Risk.Builder risk = Risk.newBuilder()
-                    .setCode(kind.name())
-                    .setSeverity(kind.severity())
-                    .setText(text)
-                    .setRemedy(remedy);
-            for (int i = 0; i < namesAndValues.size(); i += 2) {
-                risk.putValues(namesAndValues.get(i), namesAndValues.get(i + 1));
-            }
-            return risk.build();
-        }
-    }
+    private final List<Risk> found = new ArrayList<>();
 
     private RiskRules(GroupInputs inputs) {
         this.inputs = inputs;
     }
 
     /** The group's risks, in the order of {@link RiskKind}. */
-    static List<Found> of(GroupInputs inputs, List<Survival> survives) {
+    static List<Risk> of(GroupInputs inputs, List<Survival> survives) {
         RiskRules rules = new RiskRules(inputs);
         rules.spelling();
         rules.differingSettings();
@@ -79,11 +65,12 @@ final class RiskRules {
     }
 
     private void add(RiskKind kind, String text, String remedy, Object... namesAndValues) {
-        found.add(new Found(
-                kind,
-                text,
-                remedy,
-                Stream.of(namesAndValues).map(Object::toString).toList()));
+        Risk.Builder risk = Risk.newBuilder()
+                .setCode(kind.name())
+                .setSeverity(kind.severity())
+                .setText(text)
+                .setRemedy(remedy);
+        found.add(risk.putAllValues(Explanation.values(namesAndValues)).build());
     }
 
     private static DurabilitySettings settingsOf(OfReplica replica) {

@@ -1,14 +1,14 @@
 package io.mqcontroller.controller.reports;
 
 import io.mqcontroller.controller.api.AgentRole;
-import io.mqcontroller.controller.api.SlaveLag;
-import io.mqcontroller.controller.api.SlaveLag.Source;
 import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.proto.controller.LagSource;
+import io.mqcontroller.proto.controller.SlaveLag;
 import io.mqcontroller.proto.controller.SlaveStatus;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,6 +25,22 @@ public final class SlaveLags {
 
     /** For how long heartbeats must contradict the master's agent before they are preferred. */
     private static final long CONTRADICTION_MS = 5_000;
+
+    /** Shorter lags are normal for replication. */
+    private static final long LEAST_MS = 1_000;
+
+    /** A shorter lag may be the time between two heartbeats. */
+    private static final long LEAST_BY_HEARTBEATS_MS = 3_000;
+
+    /** Smaller lags are normal between two heartbeats. */
+    private static final long LEAST_BYTES = 1 << 20;
+
+    static final SlaveLag UNKNOWN =
+            SlaveLag.newBuilder().setSource(LagSource.HEARTBEATS).build();
+    private static final SlaveLag NONE_CONNECTED =
+            lag(0, 0, LagSource.CONNECTED).build();
+    private static final SlaveLag NONE_BY_HEARTBEATS =
+            lag(0, 0, LagSource.HEARTBEATS).build();
 
     private final ReplicaLiveness liveness;
     private final AgentStatuses agents;
@@ -90,45 +106,64 @@ public final class SlaveLags {
         // The agent measures only the slaves that may join the SyncStateSet.
         Optional<SlaveStatus> seen = agents.asSlave(group, id);
         if (seen.isEmpty()) {
-            return byHeartbeats.from(agents.isConnected(group, id) ? Source.CONNECTED : Source.NOT_CONNECTED);
+            LagSource source = agents.isConnected(group, id) ? LagSource.CONNECTED : LagSource.NOT_CONNECTED;
+            return byHeartbeats.toBuilder().setSource(source).build();
         }
         SlaveStatus slave = seen.get();
-        Source source = slave.getConnected() ? Source.CONNECTED : Source.NOT_CONNECTED;
-        boolean contradicted = byHeartbeats.aheadBytes() > 0 || byHeartbeats.ms() - slave.getLagMs() > CONTRADICTION_MS;
-        return contradicted
-                ? byHeartbeats.from(source)
-                : new SlaveLag(
-                        slave.getLagBytes(),
-                        slave.getLagMs(),
-                        slave.hasLagMessages() ? slave.getLagMessages() : -1,
-                        0,
-                        source);
+        LagSource source = slave.getConnected() ? LagSource.CONNECTED : LagSource.NOT_CONNECTED;
+        if (byHeartbeats.getAheadBytes() > 0 || byHeartbeats.getMs() - slave.getLagMs() > CONTRADICTION_MS) {
+            return byHeartbeats.toBuilder().setSource(source).build();
+        }
+        SlaveLag.Builder lag = lag(slave.getLagBytes(), slave.getLagMs(), source);
+        return (slave.hasLagMessages() ? lag.setMessages(slave.getLagMessages()) : lag).build();
     }
 
-    boolean isCatchingUp(BrokerGroup group, BrokerId id) {
-        return agents.isCatchingUp(group, id);
+    private static SlaveLag.Builder lag(long bytes, long ms, LagSource source) {
+        return SlaveLag.newBuilder().setBytes(bytes).setMs(ms).setSource(source);
+    }
+
+    /** The lag's order of magnitude, which changes only when it means something else. A normal lag is 0. */
+    static SlaveLag rounded(SlaveLag lag) {
+        if (!lag.hasBytes()) {
+            return lag.getAheadBytes() == 0
+                    ? lag
+                    : lag.toBuilder().clearAheadBytes().build();
+        }
+        boolean tellable = lag.getSource() != LagSource.HEARTBEATS || lag.getMs() >= LEAST_BY_HEARTBEATS_MS;
+        long bytes = rounded(lag.getBytes(), LEAST_BYTES);
+        long ms = tellable ? rounded(lag.getMs(), LEAST_MS) : 0;
+        // Nearly every slave has this lag, and the view keeps the result.
+        return bytes == 0 && ms == 0 && lag.getSource() == LagSource.CONNECTED
+                ? NONE_CONNECTED
+                : lag(bytes, ms, lag.getSource()).build();
+    }
+
+    /** Rounds down to {@code least} times a power of two, and smaller values to 0. */
+    private static long rounded(long value, long least) {
+        return value < least ? 0 : least * Long.highestOneBit(value / least);
     }
 
     private SlaveLag byHeartbeats(BrokerGroup group, BrokerId id, long nowMs) {
         OfGroup known = groups.get(group.key());
         long end = liveness.maxOffsetOf(group.key(), id);
         if (known == null || !group.isMaster(known.master) || end < 0) {
-            return SlaveLag.UNKNOWN;
+            return UNKNOWN;
         }
         Ahead ahead = known.ahead.get(id);
         if (ahead != null && known.end < ahead.end && known.heardAtMs - ahead.atMs >= JITTER_MS) {
-            return new SlaveLag(-1, -1, -1, ahead.end - known.end, Source.HEARTBEATS);
+            return UNKNOWN.toBuilder().setAheadBytes(ahead.end - known.end).build();
         }
         // A dead slave copies no more; a live one had at least this at its last heartbeat.
         boolean alive = liveness.isAlive(group.key(), id);
         long asOfMs = alive ? nowMs - liveness.silentMsOf(group.key(), id, nowMs) : nowMs;
         long masterEnd = known.ends.endAt(asOfMs);
         if (masterEnd < 0) {
-            return SlaveLag.UNKNOWN;
+            return UNKNOWN;
         }
         return masterEnd <= end
-                ? new SlaveLag(0, 0, -1, 0, Source.HEARTBEATS)
-                : new SlaveLag(masterEnd - end, asOfMs - known.ends.beyondSinceMs(end), -1, 0, Source.HEARTBEATS);
+                ? NONE_BY_HEARTBEATS
+                : lag(masterEnd - end, asOfMs - known.ends.beyondSinceMs(end), LagSource.HEARTBEATS)
+                        .build();
     }
 
     public void forget(GroupKey group) {

@@ -1,12 +1,10 @@
 package io.mqcontroller.controller.reports;
 
 import io.mqcontroller.controller.api.Flapping;
-import io.mqcontroller.controller.api.SlaveLag;
 import io.mqcontroller.controller.api.WaitingHost;
 import io.mqcontroller.controller.replication.LossCodec;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ElectionPause;
-import io.mqcontroller.controller.state.Explanation;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Lifecycle;
 import io.mqcontroller.controller.state.LossTotal;
@@ -14,13 +12,10 @@ import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.proto.controller.GroupLifecycle;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.GroupPhase;
-import io.mqcontroller.proto.controller.LagSource;
 import io.mqcontroller.proto.controller.LostMessages;
-import io.mqcontroller.proto.controller.Reason;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.NullMarked;
 
 /** Converts values of the controller's state to the messages in which operators get them. */
@@ -100,13 +95,6 @@ public final class StateMessages {
                 .build();
     }
 
-    public static Reason of(Explanation explanation) {
-        return Reason.newBuilder()
-                .setCode(explanation.why().map(Enum::name).orElse(""))
-                .putAllValues(explanation.values())
-                .build();
-    }
-
     static GroupLifecycle of(GroupKey key, Lifecycle lifecycle) {
         return GroupLifecycle.newBuilder()
                 .setGroup(of(key))
@@ -114,21 +102,5 @@ public final class StateMessages {
                 .setSinceWallMs(lifecycle.sinceWallMs())
                 .setBy(lifecycle.by())
                 .build();
-    }
-
-    static io.mqcontroller.proto.controller.SlaveLag of(SlaveLag lag) {
-        var message = io.mqcontroller.proto.controller.SlaveLag.newBuilder()
-                .setAheadBytes(lag.aheadBytes())
-                .setSource(LagSource.valueOf(lag.source().name()));
-        ifKnown(lag.bytes(), message::setBytes);
-        ifKnown(lag.ms(), message::setMs);
-        ifKnown(lag.messages(), message::setMessages);
-        return message.build();
-    }
-
-    static void ifKnown(long value, LongConsumer field) {
-        if (value >= 0) {
-            field.accept(value);
-        }
     }
 }

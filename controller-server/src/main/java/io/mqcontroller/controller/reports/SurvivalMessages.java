@@ -6,7 +6,6 @@ import io.mqcontroller.controller.decide.GroupSurvival.Place;
 import io.mqcontroller.controller.decide.GroupSurvival.Setup;
 import io.mqcontroller.controller.decide.Quorum;
 import io.mqcontroller.controller.state.BrokerId;
-import io.mqcontroller.controller.state.Durability;
 import io.mqcontroller.controller.state.Outlook;
 import io.mqcontroller.controller.state.Survival;
 import io.mqcontroller.proto.controller.DurabilitySettings;
@@ -38,7 +37,9 @@ public final class SurvivalMessages {
         Map<BrokerId, Setup> setups = new HashMap<>();
         for (ReplicaStatus replica : status.getReplicasList()) {
             BrokerId id = new BrokerId(replica.getBrokerId());
-            setups.put(id, new Setup(durabilityOf(replica), replica.getZone(), sources.apply(id)));
+            Optional<DurabilitySettings> settings =
+                    replica.hasDurability() ? Optional.of(replica.getDurability()) : Optional.empty();
+            setups.put(id, new Setup(settings, replica.getZone(), sources.apply(id)));
         }
         GroupSurvival survival = new GroupSurvival(assessment, id -> Objects.requireNonNull(setups.get(id)), quorum);
         survival.byFailure().forEach(one -> status.addSurvives(of(one)));
@@ -117,20 +118,5 @@ public final class SurvivalMessages {
                 .addAllObstacles(outlook.obstacles().stream().map(Enum::name).toList())
                 .setText(outlook.text())
                 .build();
-    }
-
-    private static Optional<Durability> durabilityOf(ReplicaStatus replica) {
-        if (!replica.hasDurability()) {
-            return Optional.empty();
-        }
-        DurabilitySettings settings = replica.getDurability();
-        return Optional.of(new Durability(
-                settings.getAllAck(),
-                settings.getSyncFlush(),
-                settings.getMinInSyncReplicas(),
-                settings.getInSyncReplicas(),
-                settings.getLeaseMode(),
-                settings.getLeaseMs(),
-                settings.getUnreplicatedFeaturesList()));
     }
 }

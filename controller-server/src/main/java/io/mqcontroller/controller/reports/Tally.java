@@ -2,7 +2,6 @@ package io.mqcontroller.controller.reports;
 
 import io.mqcontroller.controller.api.AgentRole;
 import io.mqcontroller.controller.api.ClusterTotals;
-import io.mqcontroller.controller.api.SlaveLag;
 import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.reports.GroupInputs.OfReplica;
@@ -10,8 +9,10 @@ import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.controller.state.ReplicaState;
+import io.mqcontroller.proto.controller.LagSource;
 import io.mqcontroller.proto.controller.ReplicaHealth;
 import io.mqcontroller.proto.controller.SendCounts;
+import io.mqcontroller.proto.controller.SlaveLag;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
 final class Tally {
     private final AgentStatuses agents;
     private final int[] roles = new int[AgentRole.values().length];
-    private final int[] lagSources = new int[SlaveLag.Source.values().length];
+    private final int[] lagSources = new int[LagSource.values().length];
     private final Map<GroupKey, SendCounts> recentSends = new HashMap<>();
     private int replicas;
     private int alive;
@@ -71,12 +72,12 @@ final class Tally {
     private void add(BrokerGroup group, OfReplica replica, SlaveLag lag) {
         alive += replica.isAlive() ? 1 : 0;
         withoutMaster += group.isMaster(replica.id()) && !replica.isAlive() ? 1 : 0;
-        lagSources[lag.source().ordinal()]++;
+        lagSources[lag.getSource().ordinal()]++;
         // The lag of a slave that is copying is expected, and would hide that of the others.
         boolean copies = replica.state() == ReplicaState.COPYING;
         copying += copies ? 1 : 0;
-        longestLagMs = Math.max(longestLagMs, copies ? 0 : lag.ms());
-        longestLagBytes = Math.max(longestLagBytes, copies ? 0 : lag.bytes());
+        longestLagMs = Math.max(longestLagMs, copies ? 0 : lag.hasMs() ? lag.getMs() : -1);
+        longestLagBytes = Math.max(longestLagBytes, copies ? 0 : lag.hasBytes() ? lag.getBytes() : -1);
         if (replica.agent().isPresent()) {
             AgentRole role = replica.agent().get().role();
             roles[role.ordinal()]++;
@@ -114,8 +115,8 @@ final class Tally {
                 roles[AgentRole.MASTER.ordinal()],
                 roles[AgentRole.SLAVE.ordinal()],
                 roles[AgentRole.FENCED.ordinal()],
-                lagSources[SlaveLag.Source.CONNECTED.ordinal()],
-                lagSources[SlaveLag.Source.NOT_CONNECTED.ordinal()],
+                lagSources[LagSource.CONNECTED.ordinal()],
+                lagSources[LagSource.NOT_CONNECTED.ordinal()],
                 copying,
                 longestSilenceMs,
                 longestLagMs,

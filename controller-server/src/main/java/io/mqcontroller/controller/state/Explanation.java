@@ -1,37 +1,33 @@
 package io.mqcontroller.controller.state;
 
-import java.util.Collections;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.SortedMap;
+import io.mqcontroller.proto.controller.Reason;
+import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * A reason in words, with its code and values for those who say it in another language.
- *
- * @param why empty: there is no reason
- * @param values by name
- */
-public record Explanation(Optional<Why> why, SortedMap<String, String> values, String text) {
-    public static final Explanation NONE = new Explanation(Optional.empty(), new TreeMap<>(), "");
+/** Holds a reason in words, with its code and values for those who say it in another language. */
+public record Explanation(Reason reason, String text) {
+    public static final Explanation NONE = new Explanation(Reason.getDefaultInstance(), "");
 
-    public Explanation {
-        Objects.requireNonNull(why, "why");
-        Objects.requireNonNull(text, "text");
-        values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
+    public static Explanation of(Why why, String text, Object... namesAndValues) {
+        return new Explanation(
+                Reason.newBuilder()
+                        .setCode(why.name())
+                        .putAllValues(values(namesAndValues))
+                        .build(),
+                text);
     }
 
-    /** @param namesAndValues in turn */
-    public static Explanation of(Why why, String text, Object... namesAndValues) {
-        SortedMap<String, String> values = new TreeMap<>();
+    /** The variable parts of a text, from their names and values in turn. */
+    public static Map<String, String> values(Object... namesAndValues) {
+        Map<String, String> values = new TreeMap<>();
         for (int i = 0; i < namesAndValues.length; i += 2) {
             values.put(namesAndValues[i].toString(), namesAndValues[i + 1].toString());
         }
-        return new Explanation(Optional.of(why), values, text);
+        return values;
     }
 
     public boolean isEmpty() {
-        return why.isEmpty();
+        return reason.getCode().isEmpty();
     }
 
     /** Reasons that pages show. Their names are codes that users rely on. */

@@ -2,7 +2,6 @@ package io.mqcontroller.controller.state;
 
 import java.util.Collection;
 import java.util.Collections;
-import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -25,11 +24,6 @@ public record SyncStateSet(SortedSet<BrokerId> members, int epoch) {
     /** Returns a set of these members, under the next epoch. */
     public SyncStateSet changedTo(Collection<BrokerId> newMembers) {
         return new SyncStateSet(new TreeSet<>(newMembers), Math.addExact(epoch, 1));
-    }
-
-    /** Returns a set of only this member, under the next epoch. */
-    public SyncStateSet shrunkTo(BrokerId only) {
-        return changedTo(List.of(only));
     }
 
     /** The members as text: {@code {1, 2}}. */

@@ -11,7 +11,7 @@ import io.mqcontroller.controller.mastership.ControllerSettings;
 import io.mqcontroller.controller.replication.ReplicatedState;
 import io.mqcontroller.controller.replication.StateCheckpoint;
 import io.mqcontroller.controller.reports.SurvivalMessages;
-import io.mqcontroller.proto.controller.QuorumSurvival;
+import io.mqcontroller.proto.controller.PlaceSurvival;
 import io.mqcontroller.raft.core.Bytes;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.node.FaultHandler;
@@ -96,7 +96,7 @@ public final class ControllerLoop implements AutoCloseable, LoopService.EventQue
     }
 
     /** Which losses the controllers' majority would survive now; empty unless this controller leads. Any thread, after {@link #start}. */
-    public Optional<QuorumSurvival> quorum() {
+    public List<PlaceSurvival> quorum() {
         return SurvivalMessages.of(core.quorum());
     }
 

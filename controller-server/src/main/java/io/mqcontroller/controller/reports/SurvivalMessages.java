@@ -11,9 +11,10 @@ import io.mqcontroller.controller.state.Survival;
 import io.mqcontroller.proto.controller.DurabilitySettings;
 import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.PlaceSurvival;
-import io.mqcontroller.proto.controller.QuorumSurvival;
 import io.mqcontroller.proto.controller.ReplicaStatus;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -52,27 +53,22 @@ public final class SurvivalMessages {
         status.setWithoutQuorum(of(survival.writesWithoutQuorum()));
     }
 
-    /** Empty on a controller that does not lead. */
-    public static Optional<QuorumSurvival> of(Quorum quorum) {
-        if (quorum.voters().isEmpty()) {
-            return Optional.empty();
-        }
-        QuorumSurvival.Builder message = QuorumSurvival.newBuilder()
-                .setAnyMachine(of(quorum.withoutAny(quorum.eachMachine())))
-                .setAnyZone(of(quorum.withoutAny(quorum.eachZone()).forZone()));
+    /** The machines and zones that have a voter, without the answers for messages and writes. Only the leader knows any. */
+    public static List<PlaceSurvival> of(Quorum quorum) {
+        List<PlaceSurvival> places = new ArrayList<>();
         for (Quorum.Voter voter : quorum.voters()) {
             Quorum.Hit hit = quorum.onMachineOf(voter);
             String name = voter.machine().name();
             if (hit.certainly().getFirst().equals(voter.id()) && !name.isEmpty()) {
-                message.addPlaces(machine(name, hit, quorum));
+                places.add(machine(name, hit, quorum).build());
             }
         }
         quorum.voters().stream()
                 .flatMap(voter -> Optional.ofNullable(quorum.zones().get(voter.id())).stream())
                 .distinct()
                 .sorted()
-                .forEach(zone -> message.addPlaces(zone(zone, quorum)));
-        return Optional.of(message.build());
+                .forEach(zone -> places.add(zone(zone, quorum).build()));
+        return places;
     }
 
     private static PlaceSurvival.Builder machine(String name, Quorum.Hit hit, Quorum quorum) {

@@ -4,12 +4,11 @@ import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.ControllerView;
 import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.controller.history.OperatorActions;
-import io.mqcontroller.proto.controller.QuorumSurvival;
+import io.mqcontroller.proto.controller.PlaceSurvival;
 import io.mqcontroller.server.http.HealthCheck;
 import io.mqcontroller.server.members.LeaderCalls;
 import io.mqcontroller.server.port.ControllerMembers;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -28,7 +27,7 @@ public record ConsoleSources(
         LeaderCalls leader,
         Supplier<ControllerView> view,
         LongSupplier viewAgeMs,
-        Supplier<Optional<QuorumSurvival>> quorum,
+        Supplier<List<PlaceSurvival>> quorum,
         EventHistory history,
         List<HealthCheck> checks,
         ControllerService service,

@@ -5,7 +5,6 @@ import io.mqcontroller.controller.reports.StateMessages;
 import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.Outlook;
 import io.mqcontroller.proto.controller.PlaceSurvival;
-import io.mqcontroller.proto.controller.QuorumSurvival;
 import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.shared.net.Addresses;
 import io.mqcontroller.wire.json.Fields;
@@ -82,8 +81,7 @@ final class Places {
                 }
             }
         }
-        for (PlaceSurvival voters :
-                sources.quorum().get().map(QuorumSurvival::getPlacesList).orElse(List.of())) {
+        for (PlaceSurvival voters : sources.quorum().get()) {
             if (view.leading() && !voters.getQuorum().getVerdict().equals(YES)) {
                 Place place = voters.getMachine().isEmpty() ? zone(voters.getZone()) : machine(voters.getMachine());
                 place.endangeredQuorum = Optional.of(voters.getQuorum());

@@ -14,7 +14,6 @@ import io.mqcontroller.controller.replication.StateDigest;
 import io.mqcontroller.mqctl.config.ConfigChange;
 import io.mqcontroller.proto.controller.OperatorReply;
 import io.mqcontroller.proto.controller.OperatorRequest;
-import io.mqcontroller.proto.controller.QuorumSurvival;
 import io.mqcontroller.server.agents.AgentConnections;
 import io.mqcontroller.server.http.HealthCheck;
 import io.mqcontroller.server.members.NodeInspector;
@@ -126,11 +125,6 @@ final class DaemonInspector implements NodeInspector {
     @Override
     public EventHistory history() {
         return loop.history();
-    }
-
-    @Override
-    public Optional<QuorumSurvival> quorum() {
-        return loop.quorum();
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.mqcontroller.controller.api.ControllerView;
 import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.proto.controller.OperatorReply;
 import io.mqcontroller.proto.controller.OperatorRequest;
-import io.mqcontroller.proto.controller.QuorumSurvival;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -26,9 +25,6 @@ public interface NodeInspector {
 
     /** The status of all groups, about a second old. */
     ControllerView view();
-
-    /** Which losses the controllers' majority would survive; empty unless this controller leads. */
-    Optional<QuorumSurvival> quorum();
 
     /** The leader's answer to a request, if this controller does not lead; empty if there is none soon. */
     CompletionStage<Optional<OperatorReply>> askLeader(OperatorRequest request);

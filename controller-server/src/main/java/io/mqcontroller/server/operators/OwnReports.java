@@ -112,7 +112,6 @@ final class OwnReports {
                 .setUptimeMs(inspection.uptimeMs());
         inspection.fsyncP99Ms().ifPresent(reply::setFsyncP99Ms);
         inspection.maxOpenFiles().ifPresent(reply::setMaxOpenFiles);
-        inspector.quorum().ifPresent(reply::setQuorum);
         inspector.view().metadata().pause().map(StateMessages::of).ifPresent(reply::setPause);
         inspector.view().waiting().stream().map(StateMessages::of).forEach(reply::addWaiting);
         reply.setWallMs(System.currentTimeMillis()).setProblems(inspector.view().summary());

@@ -9,7 +9,6 @@ import io.mqcontroller.controller.reports.SurvivalMessages;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.proto.controller.DurabilitySettings;
 import io.mqcontroller.proto.controller.Outlook;
-import io.mqcontroller.proto.controller.QuorumSurvival;
 import io.mqcontroller.proto.controller.Survival;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,11 +110,9 @@ class SurvivingWritesTest {
 
         assertEquals("YES", writesAfter("CRASH"));
         assertEquals(List.of("NO NO_QUORUM", "NO NO_QUORUM", "YES"), writesByMachine());
-        QuorumSurvival quorum = SurvivalMessages.of(h.core.quorum()).orElseThrow();
-        assertEquals("NO NO_QUORUM", text(quorum.getAnyMachine()));
         assertEquals(
                 List.of("10.1.0.1 [n0] NO NO_QUORUM", "10.1.0.2 [n1] NO NO_QUORUM", "10.1.0.3 [n2] YES"),
-                quorum.getPlacesList().stream()
+                SurvivalMessages.of(h.core.quorum()).stream()
                         .map(place ->
                                 place.getMachine() + " " + place.getControllersList() + " " + text(place.getQuorum()))
                         .toList());

@@ -5,7 +5,6 @@ import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.mqctl.config.ConfigChange;
 import io.mqcontroller.proto.controller.OperatorReply;
 import io.mqcontroller.proto.controller.OperatorRequest;
-import io.mqcontroller.proto.controller.QuorumSurvival;
 import io.mqcontroller.server.members.NodeInspector;
 import java.util.List;
 import java.util.Map;
@@ -39,11 +38,6 @@ final class FakeInspector implements NodeInspector {
     @Override
     public EventHistory history() {
         return history;
-    }
-
-    @Override
-    public Optional<QuorumSurvival> quorum() {
-        return Optional.empty();
     }
 
     @Override

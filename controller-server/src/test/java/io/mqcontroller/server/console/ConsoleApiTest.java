@@ -17,7 +17,6 @@ import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.EventKind;
 import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
-import io.mqcontroller.proto.controller.QuorumSurvival;
 import io.mqcontroller.raft.transport.PeerCalls.Failure;
 import java.io.IOException;
 import java.util.List;
@@ -236,10 +235,10 @@ class ConsoleApiTest {
         zoned.getReplicasBuilder(0).setZone("east");
         zoned.getReplicasBuilder(2).setAlive(false).setDrained(true);
         cluster.show(group("a", "places { machine: '10.0.0.1' " + yes + " } without_quorum { verdict: 'YES' }"), zoned);
-        cluster.quorum = Optional.of(TextFormat.parse("""
+        cluster.quorum = TextFormat.parse("""
                 places { machine: '10.0.0.1' quorum { verdict: 'YES' } }
                 places { machine: 'c1' quorum { verdict: 'NO' } }
-                places { machine: 'c2' quorum { verdict: 'UNKNOWN' } }""", QuorumSurvival.class));
+                places { machine: 'c2' quorum { verdict: 'UNKNOWN' } }""", GroupStatus.class).getPlacesList();
 
         JsonNode places = browser.get("places?machine=10.0.0.1").data();
 

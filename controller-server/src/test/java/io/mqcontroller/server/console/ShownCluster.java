@@ -12,7 +12,7 @@ import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.proto.controller.GroupProblems;
 import io.mqcontroller.proto.controller.GroupStatus;
-import io.mqcontroller.proto.controller.QuorumSurvival;
+import io.mqcontroller.proto.controller.PlaceSurvival;
 import io.mqcontroller.raft.core.Configuration;
 import io.mqcontroller.raft.core.LogPosition;
 import io.mqcontroller.raft.core.NodeId;
@@ -57,7 +57,7 @@ final class ShownCluster implements AutoCloseable {
     volatile PeerCalls.Failure failure = PeerCalls.Failure.UNREACHABLE;
     volatile Optional<NodeId> leader = Optional.of(SELF);
     volatile long term = 7;
-    volatile Optional<QuorumSurvival> quorum = Optional.empty();
+    volatile List<PlaceSurvival> quorum = List.of();
     volatile List<WaitingHost> waiting = List.of();
 
     private final EventLoops loops = EventLoops.start("console-test", 1);

@@ -58,11 +58,6 @@ public final class StatusCommand extends SessionCommand {
                     "fsyncP99Ms",
                     "maxOpenFiles");
 
-    private static final JsonView<WaitingHost> WAITING = JsonView.of(WaitingHost.getDefaultInstance())
-            .group("group", WaitingHost::getGroup)
-            .nullUnless(waiting -> waiting.getBrokerId() != 0, "brokerId")
-            .time("sinceWallMs", "since");
-
     private static final int MAX_WAITING_LINES = 10;
 
     @Override
@@ -143,7 +138,7 @@ public final class StatusCommand extends SessionCommand {
                         "problems",
                         cluster.problems().map(ProblemJson.SUMMARY::fields).orElse(null))
                 .field("pause", cluster.pause().map(ProblemJson.PAUSE::fields).orElse(null))
-                .field("waiting", WAITING.fields(waitingIn(cluster)));
+                .field("waiting", ProblemJson.WAITING.fields(waitingIn(cluster)));
         report.table(table);
         explainHealth(report, cluster);
         return report;

@@ -1,9 +1,7 @@
 package io.mqcontroller.server.console;
 
 import io.mqcontroller.controller.api.ControllerView;
-import io.mqcontroller.controller.api.WaitingHost;
 import io.mqcontroller.controller.reports.StateMessages;
-import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.proto.controller.ChartSample;
 import io.mqcontroller.proto.controller.Event;
@@ -172,7 +170,11 @@ final class OverviewJson {
                                 .map(ProblemJson.PAUSE::fields)
                                 .orElse(null),
                 "lost", lost.isEmpty() ? null : counted(GroupJson.LOST.fields(sumOf(lost)), lost.size()),
-                "waiting", view.waiting().stream().map(OverviewJson::waiting).toList(),
+                "waiting",
+                        view.waiting().stream()
+                                .map(StateMessages::of)
+                                .map(ProblemJson.WAITING::fields)
+                                .toList(),
                 "risks",
                         risks.values().stream()
                                 .sorted(Comparator.comparing(
@@ -199,15 +201,6 @@ final class OverviewJson {
             sum.setMessages(lost.stream().mapToLong(LostMessages::getMessages).sum());
         }
         return sum.build();
-    }
-
-    private static Map<String, @Nullable Object> waiting(WaitingHost host) {
-        Map<String, @Nullable Object> fields = name(host.group());
-        fields.put("host", host.host());
-        fields.put("replica", host.replica().map(BrokerId::value).orElse(null));
-        fields.put("since", JsonView.time(host.sinceWallMs()));
-        fields.put("command", host.command());
-        return fields;
     }
 
     /** Only the leader knows how far the other controllers lag. */

@@ -5,10 +5,11 @@ import io.mqcontroller.proto.controller.GroupProblem;
 import io.mqcontroller.proto.controller.GroupProblems;
 import io.mqcontroller.proto.controller.MentionedReplica;
 import io.mqcontroller.proto.controller.ProblemStep;
+import io.mqcontroller.proto.controller.WaitingHost;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Lists where the JSON of problems and pauses differs from their messages. */
+/** Lists where the JSON of problems, pauses and waiting hosts differs from their messages. */
 public final class ProblemJson {
     private static final JsonView<ProblemStep> STEP =
             JsonView.of(ProblemStep.getDefaultInstance()).nullIfEmpty("command", "risk");
@@ -29,6 +30,11 @@ public final class ProblemJson {
     public static final JsonView<ElectionPause> PAUSE = JsonView.of(ElectionPause.getDefaultInstance())
             .time("sinceWallMs", "since")
             .time("untilWallMs", "until");
+
+    public static final JsonView<WaitingHost> WAITING = JsonView.of(WaitingHost.getDefaultInstance())
+            .group("group", WaitingHost::getGroup)
+            .nullIfEmpty("brokerId")
+            .time("sinceWallMs", "since");
 
     private ProblemJson() {}
 

@@ -76,7 +76,8 @@ public final class SurvivalRules {
                 .toList();
         unreplicatedFeatures = nonLearners.stream()
                 .flatMap(id -> settings.apply(id).stream())
-                .flatMap(known -> known.getUnreplicatedFeaturesList().stream())
+                .<List<String>>map(DurabilitySettings::getUnreplicatedFeaturesList)
+                .flatMap(List::stream)
                 .distinct()
                 .toList();
         Candidates candidates = new Candidates(group, live);

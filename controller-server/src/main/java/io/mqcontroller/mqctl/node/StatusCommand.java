@@ -48,15 +48,7 @@ public final class StatusCommand extends SessionCommand {
             .set("failedChecks", node -> CHECK.fields(node.getFailedChecksList()))
             .set("healthy", node -> node.getFailedChecksCount() == 0)
             .set("answers", node -> true)
-            .omit(
-                    "controllerCluster",
-                    "problems",
-                    "wallMs",
-                    "pause",
-                    "waiting",
-                    "quorum",
-                    "fsyncP99Ms",
-                    "maxOpenFiles");
+            .omit("controllerCluster", "problems", "wallMs", "pause", "waiting", "fsyncP99Ms", "maxOpenFiles");
 
     private static final int MAX_WAITING_LINES = 10;
 

@@ -10,7 +10,7 @@ import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.controller.mastership.ControllerSettings;
 import io.mqcontroller.controller.replication.ReplicatedState;
 import io.mqcontroller.controller.replication.StateCheckpoint;
-import io.mqcontroller.controller.reports.SurvivalMessages;
+import io.mqcontroller.controller.status.SurvivalMessages;
 import io.mqcontroller.proto.controller.PlaceSurvival;
 import io.mqcontroller.raft.core.Bytes;
 import io.mqcontroller.raft.core.NodeId;

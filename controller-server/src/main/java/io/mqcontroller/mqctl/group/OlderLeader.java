@@ -1,9 +1,9 @@
 package io.mqcontroller.mqctl.group;
 
-import io.mqcontroller.controller.reports.GroupStates;
 import io.mqcontroller.controller.state.GroupProblem.Check;
 import io.mqcontroller.controller.state.GroupProblem.Effect;
 import io.mqcontroller.controller.state.GroupProblem.Reason;
+import io.mqcontroller.controller.status.GroupStates;
 import io.mqcontroller.proto.controller.GroupProblems;
 import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.Outlook;

@@ -1,8 +1,8 @@
 package io.mqcontroller.server.console;
 
 import io.mqcontroller.controller.api.ControllerView;
-import io.mqcontroller.controller.reports.StateMessages;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.status.StateMessages;
 import io.mqcontroller.proto.controller.ChartSample;
 import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.GroupProblem;

@@ -1,7 +1,7 @@
 package io.mqcontroller.server.console;
 
 import io.mqcontroller.controller.api.ControllerView;
-import io.mqcontroller.controller.reports.StateMessages;
+import io.mqcontroller.controller.status.StateMessages;
 import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.Outlook;
 import io.mqcontroller.proto.controller.PlaceSurvival;

@@ -1,6 +1,6 @@
 package io.mqcontroller.server.operators;
 
-import io.mqcontroller.controller.reports.StateMessages;
+import io.mqcontroller.controller.status.StateMessages;
 import io.mqcontroller.proto.controller.AgentVersion;
 import io.mqcontroller.proto.controller.FailedCheck;
 import io.mqcontroller.proto.controller.FeatureUse;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.Flapping;
 import io.mqcontroller.controller.loop.Agents.Agent;
-import io.mqcontroller.controller.reports.StateMessages;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.Explanation;
+import io.mqcontroller.controller.status.StateMessages;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,9 +2,9 @@ package io.mqcontroller.server.metrics;
 
 import io.mqcontroller.controller.api.ClusterTotals;
 import io.mqcontroller.controller.api.ControllerView;
-import io.mqcontroller.controller.reports.StateMessages;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.status.StateMessages;
 import io.mqcontroller.jsonviews.Fixture;
 import io.mqcontroller.proto.controller.GroupStatus;
 import java.util.Collection;

@@ -1,4 +1,4 @@
-package io.mqcontroller.controller.reports;
+package io.mqcontroller.controller.status;
 
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.GroupStatus;

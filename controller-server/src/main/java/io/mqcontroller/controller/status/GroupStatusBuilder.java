@@ -1,7 +1,7 @@
-package io.mqcontroller.controller.reports;
+package io.mqcontroller.controller.status;
 
-import static io.mqcontroller.controller.reports.StateMessages.id;
-import static io.mqcontroller.controller.reports.StateMessages.ids;
+import static io.mqcontroller.controller.status.StateMessages.id;
+import static io.mqcontroller.controller.status.StateMessages.ids;
 
 import com.google.protobuf.Message;
 import io.mqcontroller.controller.decide.GroupAssessment;
@@ -11,8 +11,6 @@ import io.mqcontroller.controller.liveness.AgentCondition;
 import io.mqcontroller.controller.liveness.Interner;
 import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.mastership.GroupAssessor;
-import io.mqcontroller.controller.reports.GroupInputs.OfReplica;
-import io.mqcontroller.controller.reports.GroupInputs.Particulars;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Fitness;
@@ -21,6 +19,8 @@ import io.mqcontroller.controller.state.Lifecycle;
 import io.mqcontroller.controller.state.LossTotal;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.Replica;
+import io.mqcontroller.controller.status.GroupInputs.OfReplica;
+import io.mqcontroller.controller.status.GroupInputs.Particulars;
 import io.mqcontroller.proto.controller.AgentRole;
 import io.mqcontroller.proto.controller.Assessment;
 import io.mqcontroller.proto.controller.GroupProblem;

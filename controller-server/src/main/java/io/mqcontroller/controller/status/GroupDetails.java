@@ -1,7 +1,7 @@
-package io.mqcontroller.controller.reports;
+package io.mqcontroller.controller.status;
 
-import static io.mqcontroller.controller.reports.StateMessages.id;
-import static io.mqcontroller.controller.reports.StateMessages.ids;
+import static io.mqcontroller.controller.status.StateMessages.id;
+import static io.mqcontroller.controller.status.StateMessages.ids;
 
 import io.mqcontroller.controller.api.ControllerService.GroupQuery;
 import io.mqcontroller.controller.decide.Candidates;
@@ -20,7 +20,6 @@ import io.mqcontroller.controller.mastership.Elections;
 import io.mqcontroller.controller.mastership.GroupAssessor;
 import io.mqcontroller.controller.mastership.LogContradictions;
 import io.mqcontroller.controller.mastership.MasterLeases;
-import io.mqcontroller.controller.reports.GroupStatusBuilder.Judged;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ClusterMetadata;
@@ -32,6 +31,7 @@ import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.controller.state.ReplicaReport;
+import io.mqcontroller.controller.status.GroupStatusBuilder.Judged;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.Assessment;
 import io.mqcontroller.proto.controller.ElectionForecast;

@@ -1,14 +1,14 @@
-package io.mqcontroller.controller.reports;
+package io.mqcontroller.controller.status;
 
 import io.mqcontroller.controller.api.Flapping;
 import io.mqcontroller.controller.decide.RiskKind;
 import io.mqcontroller.controller.liveness.AgentCondition;
 import io.mqcontroller.controller.liveness.AgentStatuses;
-import io.mqcontroller.controller.reports.GroupInputs.OfReplica;
 import io.mqcontroller.controller.state.Explanation;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.Lifecycle;
 import io.mqcontroller.controller.state.Replica;
+import io.mqcontroller.controller.status.GroupInputs.OfReplica;
 import io.mqcontroller.proto.controller.DurabilitySettings;
 import io.mqcontroller.proto.controller.Risk;
 import io.mqcontroller.proto.controller.Survival;

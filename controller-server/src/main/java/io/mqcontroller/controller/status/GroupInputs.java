@@ -1,4 +1,4 @@
-package io.mqcontroller.controller.reports;
+package io.mqcontroller.controller.status;
 
 import io.mqcontroller.controller.api.Flapping;
 import io.mqcontroller.controller.decide.ElectionPolicy;

@@ -1,4 +1,4 @@
-package io.mqcontroller.controller.reports;
+package io.mqcontroller.controller.status;
 
 import io.mqcontroller.controller.api.ControllerView;
 import io.mqcontroller.controller.liveness.AgentStatuses;
@@ -7,10 +7,10 @@ import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.mastership.FlappingBrake;
 import io.mqcontroller.controller.replication.DecisionLog;
-import io.mqcontroller.controller.reports.GroupStatusBuilder.Judged;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.status.GroupStatusBuilder.Judged;
 import io.mqcontroller.proto.controller.GroupProblem;
 import io.mqcontroller.proto.controller.GroupProblems;
 import io.mqcontroller.proto.controller.GroupStatus;

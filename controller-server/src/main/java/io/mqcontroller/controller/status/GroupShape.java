@@ -1,15 +1,15 @@
-package io.mqcontroller.controller.reports;
+package io.mqcontroller.controller.status;
 
 import io.mqcontroller.controller.api.Flapping;
 import io.mqcontroller.controller.decide.Machine;
 import io.mqcontroller.controller.decide.Quorum;
-import io.mqcontroller.controller.reports.GroupInputs.OfReplica;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.controller.state.Lifecycle;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.Replica;
+import io.mqcontroller.controller.status.GroupInputs.OfReplica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

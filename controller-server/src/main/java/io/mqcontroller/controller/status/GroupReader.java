@@ -1,4 +1,4 @@
-package io.mqcontroller.controller.reports;
+package io.mqcontroller.controller.status;
 
 import io.mqcontroller.controller.api.Flapping;
 import io.mqcontroller.controller.decide.GroupAssessment;
@@ -14,9 +14,6 @@ import io.mqcontroller.controller.mastership.IdentityConflicts;
 import io.mqcontroller.controller.mastership.IdentityConflicts.Claimant;
 import io.mqcontroller.controller.mastership.SwitchOvers;
 import io.mqcontroller.controller.replication.DecisionLog;
-import io.mqcontroller.controller.reports.GroupInputs.Link;
-import io.mqcontroller.controller.reports.GroupInputs.OfReplica;
-import io.mqcontroller.controller.reports.GroupInputs.Particulars;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ClusterMetadata;
@@ -25,6 +22,9 @@ import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.controller.state.ReplicaReport;
 import io.mqcontroller.controller.state.ReplicaState;
+import io.mqcontroller.controller.status.GroupInputs.Link;
+import io.mqcontroller.controller.status.GroupInputs.OfReplica;
+import io.mqcontroller.controller.status.GroupInputs.Particulars;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.LagSource;
 import io.mqcontroller.proto.controller.SlaveLag;

@@ -3,4 +3,4 @@
  *
  * <p>Owned by the controller loop. Imports {@code mastership} and what lies below it.
  */
-package io.mqcontroller.controller.reports;
+package io.mqcontroller.controller.status;

@@ -1,14 +1,14 @@
-package io.mqcontroller.controller.reports;
+package io.mqcontroller.controller.status;
 
 import io.mqcontroller.controller.api.AgentRole;
 import io.mqcontroller.controller.api.ClusterTotals;
 import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.ReplicaKey;
-import io.mqcontroller.controller.reports.GroupInputs.OfReplica;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.controller.state.ReplicaState;
+import io.mqcontroller.controller.status.GroupInputs.OfReplica;
 import io.mqcontroller.proto.controller.LagSource;
 import io.mqcontroller.proto.controller.ReplicaHealth;
 import io.mqcontroller.proto.controller.SendCounts;

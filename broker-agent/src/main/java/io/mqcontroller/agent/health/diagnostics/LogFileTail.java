@@ -35,15 +35,19 @@ final class LogFileTail {
         }
     }
 
+    static boolean beginsEntry(String line) {
+        return ENTRY.matcher(line).lookingAt();
+    }
+
     /** Selects the agent's entries, and RocketMQ's warnings and errors. */
     static String selectEntries(String log) throws IOException {
-        if (!log.isEmpty() && log.lines().noneMatch(line -> ENTRY.matcher(line).lookingAt())) {
+        if (!log.isEmpty() && log.lines().noneMatch(LogFileTail::beginsEntry)) {
             throw new IOException("the lines of the log do not begin with a time, so their entries cannot be selected");
         }
         StringBuilder selected = new StringBuilder();
         boolean wanted = false;
         for (String line : log.lines().toList()) {
-            if (ENTRY.matcher(line).lookingAt()) {
+            if (beginsEntry(line)) {
                 wanted = OF_INTEREST.matcher(line).lookingAt();
             }
             if (wanted) {

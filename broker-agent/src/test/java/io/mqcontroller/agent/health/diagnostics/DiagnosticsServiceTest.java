@@ -70,6 +70,26 @@ class DiagnosticsServiceTest {
     }
 
     @Test
+    void aMessageIsLeftOutAlsoAsJsonAndOverSeveralLines() throws IOException {
+        String log = """
+                2027-01-10 08:00:00 WARN main - cannot send {"topic":"t","body":"cHJpdmF0ZQ=="}
+                2027-01-10 08:00:01 WARN main - cannot parse msgBody=Dear Ann,
+                your order has been shipped
+                \tat org.apache.rocketmq.Parser.run(Parser.java:1)
+                2027-01-10 08:00:02 WARN main - flush failed
+                java.io.IOException: no space
+                """;
+
+        assertEquals("""
+                2027-01-10 08:00:00 WARN main - cannot send {"topic":"t","body": (not shown)
+                2027-01-10 08:00:01 WARN main - cannot parse msgBody= (not shown)
+                \tat org.apache.rocketmq.Parser.run(Parser.java:1)
+                2027-01-10 08:00:02 WARN main - flush failed
+                java.io.IOException: no space
+                """, textOf(collect(out -> out.accept(log))));
+    }
+
+    @Test
     void aTextThatDoesNotCompressKeepsItsLastWholeLines() throws IOException {
         StringBuilder log = new StringBuilder();
         new Random(1)

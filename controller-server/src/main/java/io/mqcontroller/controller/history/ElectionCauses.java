@@ -90,10 +90,15 @@ public final class ElectionCauses {
     /**
      * Returns the note for the record of an election. One without a winner leaves the need.
      *
-     * @param heir the replica that has the whole log of the old master, which has ended its writes
+     * @param heir the replica to which the old master has handed its whole log for a switchover
+     * @param successor the same for its own stop
      */
     public Event decided(
-            BrokerGroup group, LivenessView live, MetadataRecord.MasterChanged change, Optional<BrokerId> heir) {
+            BrokerGroup group,
+            LivenessView live,
+            MetadataRecord.MasterChanged change,
+            Optional<BrokerId> heir,
+            Optional<BrokerId> successor) {
         Event.Builder note = Event.newBuilder();
         if (uncommitted.size() < MAX_WITH_INPUTS) {
             note.addAllInputs(EligibilityReport.inputs(
@@ -110,9 +115,10 @@ public final class ElectionCauses {
         observations.whyReplaced(group, change.reason()).ifPresent(note::setObserved);
         String by = orderedBy.remove(group.key());
         change.master().filter(_ -> group.everElected()).ifPresent(winner -> {
-            boolean handedOver = heir.equals(change.master());
+            boolean switchedOver = heir.equals(change.master());
+            boolean handedOver = switchedOver || successor.equals(change.master());
             note.setLoss(FailoverLosses.foresee(group, live, winner, change.unclean(), handedOver));
-            if (handedOver && change.reason() == ElectionReason.OPERATOR) {
+            if (switchedOver && change.reason() == ElectionReason.OPERATOR) {
                 explainSwitchover(note, group, live, winner, by);
             }
         });

@@ -43,10 +43,10 @@ public final class FailoverLosses {
             return possible(Reason.UNCLEAN, "the new master was not in sync");
         } else if (new Candidates(before, live).lacksBacklog(winner)) {
             return possible(Reason.LACKS_BACKLOG, "the new master lacks unconsumed messages");
-        } else if (handedOver) {
-            return none(Reason.HANDED_OVER);
         } else if (LossAccounting.mayHaveLostTail(before, live, winner)) {
             return possible(Reason.LOST_TAIL, "the new master has restarted, and may lack what it had not flushed");
+        } else if (handedOver) {
+            return none(Reason.HANDED_OVER);
         } else if (before.isMaster(winner)) {
             return none(Reason.SAME_MASTER);
         }

@@ -425,7 +425,8 @@ public final class Elections implements LeaderTask {
                 group,
                 viewOf(group),
                 (MetadataRecord.MasterChanged) election.records().getFirst(),
-                state.heirOf(group).or(() -> state.successorOf(group)));
+                state.heirOf(group),
+                state.successorOf(group));
         List<MetadataRecord> records = recordsOf(group, election);
         append.accept(records);
         log.explain(records, note);

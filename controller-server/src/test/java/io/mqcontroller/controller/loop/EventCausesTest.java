@@ -124,15 +124,19 @@ class EventCausesTest {
                 "UNREACHABLE", newest(EventKind.MASTER_CHANGED).getObserved().getCode());
     }
 
-    @Test
-    void aMasterThatStopsSaysSo() {
-        one.reported(Observed.STOPPED, 0, 0);
-        agents.pass(1_000);
+    private void stopForTwo() {
         one.resigns = true;
         one.handOver = new HandOverReport(true, 0, Optional.empty(), "", false, Optional.of(two.id()), 5);
         one.beat();
         one.kill();
         agents.pass(2_000);
+    }
+
+    @Test
+    void aMasterThatStopsSaysSo() {
+        one.reported(Observed.STOPPED, 0, 0);
+        agents.pass(1_000);
+        stopForTwo();
         assertEquals("MASTER_RESIGNED STOPPED: it stopped gracefully", causeOf(EventKind.MASTER_CHANGED));
         assertEquals("HANDED_OVER", newest(EventKind.MASTER_CHANGED).getLoss().getReason());
         assertEquals("OBSERVED STOPPED: it stopped gracefully", causeOf(EventKind.REPLICA_DOWN));
@@ -241,6 +245,41 @@ class EventCausesTest {
         handOver();
         assertEquals("OPERATOR OPERATOR: an operator asked", causeOf(EventKind.MASTER_CHANGED));
         assertEquals("alice from 10.0.0.7", authorOf(EventKind.MASTER_CHANGED));
+    }
+
+    @Test
+    void anElectionByHandAfterAStopHasNotTheAuthorOfAnAbandonedSwitchover() {
+        allowSwitchovers();
+        h.askAs(
+                ALICE,
+                RequestHandler::switchOver,
+                ControllerService.SwitchOver.byDefault(CoreHarness.key("g"), two.id()));
+        long order = one.beat().value().handOver().orElseThrow().number();
+        one.handOver = new HandOverReport(true, order, Optional.empty(), "TIMEOUT: the slave lags");
+        one.beat();
+        h.ask(RequestHandler::pauseElections, new ControllerService.PauseElections(Optional.empty(), 60_000, "", ""))
+                .value();
+        stopForTwo();
+        h.askAs(
+                        "bob (secret) 10.0.0.8:1",
+                        RequestHandler::electMaster,
+                        new ControllerService.ElectMaster(CoreHarness.ref("g"), Optional.of(two.id()), true))
+                .value();
+        assertEquals("bob from 10.0.0.8", authorOf(EventKind.MASTER_CHANGED));
+    }
+
+    @Test
+    void anHeirThatHasRestartedMayHaveLostWhatItWasHanded() {
+        allowSwitchovers();
+        h.ask(RequestHandler::switchOver, ControllerService.SwitchOver.byDefault(CoreHarness.key("g"), two.id()));
+        HandOverOrder order = one.beat().value().handOver().orElseThrow();
+        two.register().value();
+        two.beat();
+        one.resigns = true;
+        one.handOver = new HandOverReport(true, order.number(), Optional.of(order.to()), "");
+        one.beat();
+        assertEquals(2, h.master("g"));
+        assertEquals("LOST_TAIL", newest(EventKind.MASTER_CHANGED).getLoss().getReason());
     }
 
     @Test

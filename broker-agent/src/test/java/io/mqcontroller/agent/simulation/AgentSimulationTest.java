@@ -36,7 +36,7 @@ class AgentSimulationTest {
     @ParameterizedTest(name = "seed {0} in each scenario")
     @MethodSource("fewSeeds")
     void staysSafeInEachScenario(long seed) {
-        Simulation.of(seed).run();
+        Simulation.of(seed).withNotes().run();
         staysSafeUnderFrequentSwitchOvers(seed);
         staysSafeWithAMinimum(seed);
         neverAcknowledgesAloneAfterThreeWereInSync(seed);
@@ -49,7 +49,7 @@ class AgentSimulationTest {
     @MethodSource("seeds")
     @Tag("extended")
     void staysSafeUnderFaultsAndTakesWritesAfterThem(long seed) {
-        Simulation simulation = Simulation.of(seed);
+        Simulation simulation = Simulation.of(seed).withNotes();
         System.out.println(simulation.describe());
         boolean verbose = LongProperty.SEED.isSet();
         if (verbose) {
@@ -73,35 +73,35 @@ class AgentSimulationTest {
     @MethodSource("firstSeeds")
     @Tag("extended")
     void staysSafeUnderFrequentSwitchOvers(long seed) {
-        Simulation.of(seed, Scenario.SWITCHOVERS).run();
+        Simulation.of(seed, Scenario.SWITCHOVERS).withNotes().run();
     }
 
     @ParameterizedTest(name = "seed {0} with elections that keep members")
     @MethodSource("firstSeeds")
     @Tag("extended")
     void staysSafeWithAMinimum(long seed) {
-        Simulation.of(seed, Scenario.RECOMMENDED).run();
+        Simulation.of(seed, Scenario.RECOMMENDED).withNotes().run();
     }
 
     @ParameterizedTest(name = "seed {0} with a minimum that follows the group")
     @MethodSource("firstSeeds")
     @Tag("extended")
     void neverAcknowledgesAloneAfterThreeWereInSync(long seed) {
-        Simulation.of(seed, Scenario.UNSET_MINIMUM).run();
+        Simulation.of(seed, Scenario.UNSET_MINIMUM).withNotes().run();
     }
 
     @ParameterizedTest(name = "seed {0} with a changing minimum")
     @MethodSource("firstSeeds")
     @Tag("extended")
     void staysSafeWhenTheMinimumChanges(long seed) {
-        Simulation.of(seed, Scenario.CHANGING_MINIMUM).run();
+        Simulation.of(seed, Scenario.CHANGING_MINIMUM).withNotes().run();
     }
 
     @ParameterizedTest(name = "seed {0} with failing promotions")
     @MethodSource("firstSeeds")
     @Tag("extended")
     void staysSafeWhenPromotionsFail(long seed) {
-        withFailingPromotions(seed).run();
+        withFailingPromotions(seed).withNotes().run();
     }
 
     private static Simulation withFailingPromotions(long seed) {
@@ -113,14 +113,14 @@ class AgentSimulationTest {
     @MethodSource("firstSeeds")
     @Tag("extended")
     void keepsConfirmedChangesAndOffsets(long seed) {
-        Simulation.of(seed, Scenario.METADATA).run();
+        Simulation.of(seed, Scenario.METADATA).withNotes().run();
     }
 
     @ParameterizedTest(name = "seed {0} with expiry, deletions and replaced stores")
     @MethodSource("firstSeeds")
     @Tag("extended")
     void staysSafeOverAGroupsLifecycle(long seed) {
-        Simulation.of(seed, Scenario.LIFECYCLE).run();
+        Simulation.of(seed, Scenario.LIFECYCLE).withNotes().run();
     }
 
     /**
@@ -218,7 +218,7 @@ class AgentSimulationTest {
         List<Long> seeds = LongStream.rangeClosed(1, 20).boxed().toList();
         List<String> here = new ArrayList<>();
         for (long seed : seeds) {
-            Simulation simulation = Simulation.of(seed);
+            Simulation simulation = Simulation.of(seed).withNotes();
             simulation.run();
             here.add("seed=" + seed + " trace=" + Long.toHexString(simulation.traceHash()));
         }

@@ -28,7 +28,7 @@ public final class SeedRunner {
     }
 
     private static boolean run(long seed) {
-        Simulation simulation = Simulation.of(seed);
+        Simulation simulation = Simulation.of(seed).withNotes();
         try {
             simulation.run();
         } catch (SimulationFailure failure) {

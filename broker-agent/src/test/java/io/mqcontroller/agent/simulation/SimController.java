@@ -22,6 +22,7 @@ import io.mqcontroller.controller.loop.LoopService;
 import io.mqcontroller.controller.mastership.ControllerSettings;
 import io.mqcontroller.controller.mastership.LeaseSettings;
 import io.mqcontroller.controller.replication.Consensus;
+import io.mqcontroller.controller.replication.RecordCodec;
 import io.mqcontroller.controller.replication.ReplicatedState;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
@@ -66,6 +67,9 @@ final class SimController extends SimProcess
     /** Small enough that a snapshot takes several. */
     private static final int SNAPSHOT_CHUNK_BYTES = 300;
 
+    /** Few enough that events are displaced. */
+    private static final int KEPT_EVENTS = 12;
+
     private final NodeId id;
     private final SortedMap<NodeId, SimController> members;
     private final RaftSettings raftSettings;
@@ -82,6 +86,7 @@ final class SimController extends SimProcess
     private LeaseSettings lease;
     private RaftCore raft;
     private ControllerCore loop;
+    private EventHistory history;
     private ControllerService service;
     private long lastProposal;
     private long lastConnection;
@@ -140,6 +145,7 @@ final class SimController extends SimProcess
                 ? new LeaseSettings(chance.oneOf(1_000L, 2_000L, 5_000L))
                 : LeaseSettings.DEFAULT;
         raft = new RaftCore(raftSettings, disk.recover(), chance.forCore());
+        history = new EventHistory(simulation.writesNotes() ? KEPT_EVENTS : 0);
         loop = new ControllerCore(
                 simulation
                         .mutant()
@@ -155,8 +161,7 @@ final class SimController extends SimProcess
                         : new InSyncFirstPolicy(),
                 this,
                 this,
-                // Notes decide nothing, and would only shift the random delays of recorded seeds.
-                new EventHistory(0),
+                history,
                 this::nowMs);
         service = new LoopService(this);
         tick();
@@ -259,6 +264,10 @@ final class SimController extends SimProcess
             loop.turn(nowMs(), events);
         }
         simulation.mutant().afterTurn(loop, events);
+        if (simulation.writesNotes()
+                && (restores || events.stream().anyMatch(ControllerEvent.Committed.class::isInstance))) {
+            simulation.compare(name, history.changedAfter(-1));
+        }
         if (loop.state() != before) {
             // From one state to the next of a snapshot there is more than one step.
             simulation
@@ -291,6 +300,12 @@ final class SimController extends SimProcess
 
     @Override
     public void propose(long proposal, Bytes command) {
+        if (RecordCodec.decode(command).sequence() == 0) {
+            if (!simulation.writesNotes()) {
+                return;
+            }
+            simulation.count(Counter.ENTRIES_OF_NOTES);
+        }
         ProposalId proposalId = new ProposalId(life() * 1_000L + 1 + id.hashCode() % 7, ++lastProposal);
         proposals.put(proposalId.sequence(), proposal);
         forRaft.add(new Event.Proposed(proposalId, command));
@@ -312,6 +327,11 @@ final class SimController extends SimProcess
                 status.configuration(),
                 status.available(nowMs(), raftSettings.timing()),
                 voter -> List.of(simulation.deployment().reportedHostOf(voter.value())));
+    }
+
+    @Override
+    public Optional<RaftStatus> status() {
+        return Optional.of(raft.status());
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.mqcontroller.agent.simulation.invariant.HoldIsBounded;
 import io.mqcontroller.agent.simulation.invariant.Invariant;
 import io.mqcontroller.agent.simulation.invariant.Invariants;
 import io.mqcontroller.agent.simulation.invariant.MembersHaveWhatIsServed;
+import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.simulation.Chance;
@@ -15,6 +16,7 @@ import io.mqcontroller.raft.simulation.SimClock;
 import io.mqcontroller.raft.simulation.Trace;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +50,7 @@ public final class Simulation {
     private final SortedMap<NodeId, SimController> controllers = new TreeMap<>();
     private final SortedMap<String, SimBroker> brokers = new TreeMap<>();
     private final List<GroupKey> groups = new ArrayList<>();
+    private final Map<Long, EventHistory.Changes> histories = new HashMap<>();
     private final QuietTopic quietTopic = new QuietTopic();
     private final SimNetwork network;
     private final Invariants invariants;
@@ -62,6 +65,7 @@ public final class Simulation {
     private boolean healed;
     private boolean producing = true;
     private boolean replicatesMetadata = true;
+    private boolean writesNotes;
 
     private Simulation(long seed, Mutant mutant, Scenario scenario, Deployment deployment) {
         this.deployment = deployment;
@@ -151,6 +155,27 @@ public final class Simulation {
     Simulation withoutMetadata() {
         replicatesMetadata = false;
         return this;
+    }
+
+    /**
+     * Lets the controllers keep events, and write the entries that have only notes. Those shift the random delays of all other messages,
+     * so the seeds that were recorded without them do without.
+     */
+    Simulation withNotes() {
+        writesNotes = true;
+        return this;
+    }
+
+    boolean writesNotes() {
+        return writesNotes;
+    }
+
+    /** Checks that all controllers have the same events after the same entry, also after restarts and snapshots. */
+    void compare(String controller, EventHistory.Changes history) {
+        EventHistory.Changes first = histories.computeIfAbsent(history.index(), _ -> history);
+        if (!first.equals(history)) {
+            throw new AssertionError(controller + " has the events " + history + ", but another had " + first);
+        }
     }
 
     /**

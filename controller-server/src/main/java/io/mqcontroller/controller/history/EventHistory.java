@@ -40,7 +40,6 @@ public final class EventHistory {
     private long nextNumber;
     private long coveredIndex;
 
-    /** @param capacity 0 turns the history off */
     public EventHistory(int capacity) {
         this.capacity = capacity;
     }
@@ -68,10 +67,6 @@ public final class EventHistory {
         return event.hasGroup() ? Optional.of(EventFields.keyOf(event.getGroup())) : Optional.empty();
     }
 
-    boolean isOff() {
-        return capacity == 0;
-    }
-
     /** Takes in the events and amendments of one Raft entry, unless a restored history already covers it. */
     synchronized void apply(long index, List<Event> events, List<Event> amendments) {
         if (index > coveredIndex) {
@@ -83,7 +78,7 @@ public final class EventHistory {
 
     /** Adds an event as it is, unless it has a serial that the history already holds. */
     public synchronized void add(Event event) {
-        if (isOff() || (event.getSerial() != 0 && hasSerialOf(event))) {
+        if (hasSerialOf(event)) {
             return;
         }
         Slot slot = new Slot(nextNumber++, event);
@@ -98,11 +93,7 @@ public final class EventHistory {
     }
 
     private Deque<Slot> queueOf(EventKind kind) {
-        return kind == EventKind.SYNC_STATE_SET_CHANGED ? setChanges : isCondition(kind) ? conditions : others;
-    }
-
-    private static boolean isCondition(EventKind kind) {
-        return CONDITIONS.contains(kind);
+        return kind == EventKind.SYNC_STATE_SET_CHANGED ? setChanges : CONDITIONS.contains(kind) ? conditions : others;
     }
 
     private void forget(Slot slot) {
@@ -124,12 +115,13 @@ public final class EventHistory {
     }
 
     synchronized boolean hasSerialOf(Event sent) {
-        return newest(
-                        groupOf(sent),
-                        event -> event.getSerial() == sent.getSerial()
-                                && event.getKind() == sent.getKind()
-                                && event.getController().equals(sent.getController()))
-                .isPresent();
+        return sent.getSerial() != 0
+                && newest(
+                                groupOf(sent),
+                                event -> event.getSerial() == sent.getSerial()
+                                        && event.getKind() == sent.getKind()
+                                        && event.getController().equals(sent.getController()))
+                        .isPresent();
     }
 
     /** @param group empty for the events without a group */
@@ -198,7 +190,7 @@ public final class EventHistory {
         List<Event> wanted =
                 matching(event -> (request.getAfterIndex() == 0 || event.getIndex() > request.getAfterIndex())
                         && (isNamed(event.getGroup(), request)
-                                || (machines.contains(event.getMachine()) && !isCondition(event.getKind()))));
+                                || (machines.contains(event.getMachine()) && !CONDITIONS.contains(event.getKind()))));
         int limit = request.getLimit() <= 0 ? DEFAULT_LIMIT : request.getLimit();
         return wanted.subList(Math.max(0, wanted.size() - limit), wanted.size());
     }

@@ -57,13 +57,15 @@ public final class NoteWriter {
         add(event.setAtWallMs(clock.wallMs()).build(), DELAY_MS);
     }
 
-    /** Adds an event that has its time already. */
+    /** Adds an event that has its time already. A member that lags behind keeps sending one that has long been written. */
     public void addSoon(Event event) {
-        add(event, SHORT_DELAY_MS);
+        if (!history.hasSerialOf(event)) {
+            add(event, SHORT_DELAY_MS);
+        }
     }
 
     private void add(Event event, long delayMs) {
-        if (log.isLeading() && !history.isOff() && events.size() < MAX_EVENTS) {
+        if (log.isLeading() && events.size() < MAX_EVENTS) {
             events.add(event);
             dueMs = Math.min(dueMs, clock.nowMs() + delayMs);
         }

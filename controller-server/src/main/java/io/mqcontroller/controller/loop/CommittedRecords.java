@@ -125,10 +125,7 @@ final class CommittedRecords {
         }
         for (DecisionLog.Effect effect : effects) {
             recentStates.add(effect.index(), effect.after(), effect.records().size());
-            // Entries before the first leader is known are this member's own log, read back after a start.
-            boolean readBack = !effect.own() && !knowsLeader;
-            RecordEvents.apply(history, effect, readBack ? 0 : clock.wallMs());
-            if (!readBack) {
+            if (!isReadBack(effect)) {
                 effect.records().forEach(CommittedRecords::report);
             }
             if (effect.own() || clock.nowMs() >= caughtUpAtMs) {
@@ -141,6 +138,22 @@ final class CommittedRecords {
             effect.records().forEach(record -> onEffect(record, effect));
             if (effect.own()) {
                 announceNewReplicas(effect.records());
+            }
+        }
+        // Last, so that no announcement waits for the history or fails with it.
+        effects.forEach(this::addToHistory);
+    }
+
+    /** Entries before the first leader is known are this member's own log, read back after a start. */
+    private boolean isReadBack(DecisionLog.Effect effect) {
+        return !effect.own() && !knowsLeader;
+    }
+
+    private void addToHistory(DecisionLog.Effect effect) {
+        RecordEvents.apply(history, effect, isReadBack(effect) ? 0 : clock.wallMs());
+        for (MetadataRecord record : effect.records()) {
+            if (effect.own() && record instanceof MetadataRecord.MasterChanged changed) {
+                elections.causes().committed(changed);
             }
         }
     }
@@ -255,8 +268,7 @@ final class CommittedRecords {
 
     private void onMasterChanged(MetadataRecord.MasterChanged changed, DecisionLog.Effect effect) {
         if (!effect.own()) {
-            // Entries before the first leader is known are this member's own log, read back after a start.
-            if (knowsLeader) {
+            if (!isReadBack(effect)) {
                 announcer.remember(changed.group(), clock.nowMs());
             }
             return;
@@ -284,7 +296,6 @@ final class CommittedRecords {
         observer.onElection(changed.group(), changed.reason(), changed.master(), changed.unclean());
         log.committed().metadata().group(changed.group()).ifPresent(announcer::announce);
         switchOvers.onMasterChanged(changed);
-        elections.causes().committed(changed);
     }
 
     private static String addressOf(Optional<Replica> master) {

@@ -458,9 +458,6 @@ public final class ControllerCore {
         forwarding.clear();
         log.committed().metadata().groups().forEach((key, group) -> liveness.presumeAlive(group, clock.nowMs()));
         leaderTasks.forEach(task -> task.onLeading(term));
-        notes.clear();
-        replicaEvents.onLeading();
-        controllerEvents.onLeading(consensus.self());
         announcer.leads(consensus.self());
         announcer.repeatRecent(log.committed().metadata(), clock.nowMs());
         view.beginAnew();
@@ -468,6 +465,9 @@ public final class ControllerCore {
                 .addKeyValue("term", term)
                 .addKeyValue("groups", log.committed().metadata().groups().size())
                 .log("event=deciding");
+        // Last, so that no announcement waits for the history or fails with it.
+        replicaEvents.onLeading();
+        controllerEvents.onLeading(consensus.self());
     }
 
     private void onFollowing(Optional<NodeId> leader) {

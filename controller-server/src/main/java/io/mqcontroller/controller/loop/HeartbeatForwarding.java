@@ -123,8 +123,7 @@ final class HeartbeatForwarding {
             List<HeartbeatReport> heartbeats = relay.takeHeartbeats(MAX_RELAYED_AT_ONCE);
             // Closed connections go last: they count against the heartbeats before them.
             List<Long> closed = heartbeats.size() < MAX_RELAYED_AT_ONCE ? relay.takeClosed() : List.of();
-            consensus.sendApplication(
-                    log.leader().get(), RelayCodec.encode(new RelayCodec.Relay(heartbeats, closed), clock.nowMs()));
+            consensus.sendApplication(log.leader().get(), RelayCodec.encode(heartbeats, closed, clock.nowMs()));
         }
     }
 }

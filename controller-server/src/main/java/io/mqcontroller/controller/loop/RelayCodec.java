@@ -19,17 +19,11 @@ final class RelayCodec {
     private RelayCodec() {}
 
     /** @param closed connections of the sender that closed after these heartbeats */
-    record Relay(List<HeartbeatReport> heartbeats, List<Long> closed, List<Event> events) {
-        Relay(List<HeartbeatReport> heartbeats, List<Long> closed) {
-            this(heartbeats, closed, List.of());
-        }
-    }
+    record Relay(List<HeartbeatReport> heartbeats, List<Long> closed, List<Event> events) {}
 
-    static Bytes encode(Relay relay, long nowMs) {
-        LivenessRelay.Builder builder = LivenessRelay.newBuilder()
-                .addAllClosedConnections(relay.closed())
-                .addAllEvents(relay.events());
-        for (HeartbeatReport report : relay.heartbeats()) {
+    static Bytes encode(List<HeartbeatReport> heartbeats, List<Long> closed, long nowMs) {
+        LivenessRelay.Builder builder = LivenessRelay.newBuilder().addAllClosedConnections(closed);
+        for (HeartbeatReport report : heartbeats) {
             builder.addHeartbeats(RelayedHeartbeat.newBuilder()
                     .setCluster(report.group().cluster())
                     .setBrokerName(report.group().brokerName())

@@ -51,9 +51,7 @@ public interface Consensus {
     int commonFormat();
 
     /** Raft's status after its last turn; empty before it has started. */
-    default Optional<RaftStatus> status() {
-        return Optional.empty();
-    }
+    Optional<RaftStatus> status();
 
     /** Sends a message to another member; it may be lost. */
     void sendApplication(NodeId to, Bytes payload);

@@ -32,9 +32,11 @@ public record DecidedBatch(long decidedTerm, long sequence, List<MetadataRecord>
         }
         IdentityHashMap<MetadataRecord, Event> byRecord = new IdentityHashMap<>();
         for (RecordNote note : notes.getOfRecordsList()) {
-            for (MetadataRecord record : records.subList(note.getFirst(), note.getFirst() + note.getCount())) {
+            // A faulty note must not stop every member, at each of its starts.
+            int end = Math.min(records.size(), note.getFirst() + note.getCount());
+            for (int position = Math.max(0, note.getFirst()); position < end; position++) {
                 byRecord.merge(
-                        record,
+                        records.get(position),
                         note.getFields(),
                         (earlier, later) -> earlier.toBuilder().mergeFrom(later).build());
             }

@@ -55,6 +55,7 @@ public final class CoreHarness {
     final List<String> notified = new ArrayList<>();
     final List<String> pushed = new ArrayList<>();
     RoleView lastPush;
+    Runnable onPush = () -> {};
     final List<NodeId> leaders = new ArrayList<>();
     final Recorder observer = new Recorder();
     final EventHistory history = new EventHistory(200);
@@ -175,6 +176,7 @@ public final class CoreHarness {
         @Override
         public void notifyAgent(ConnectionId connection, RoleView view) {
             lastPush = view;
+            onPush.run();
             pushed.add(connection.value() + describe(view.group()) + " set "
                     + view.group().syncStateSet().describeMembers());
         }

@@ -13,6 +13,8 @@ import io.mqcontroller.controller.replication.ReplicatedState;
 import io.mqcontroller.controller.replication.StateDigest;
 import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.EventKind;
+import io.mqcontroller.proto.controller.Notes;
+import io.mqcontroller.proto.controller.RecordNote;
 import io.mqcontroller.raft.core.Configuration;
 import io.mqcontroller.raft.core.ConfiguredMember;
 import io.mqcontroller.raft.core.Entry;
@@ -188,6 +190,52 @@ class EqualHistoriesTest {
                         .map(Event::getAtWallMs)
                         .toList());
         assertEquals(h.history.all(), follower.history.all());
+    }
+
+    @Test
+    void aFollowerThatAppliesNothingDoesNotMakeTheLogGrow() {
+        CoreHarness stalled = member();
+        stalled.follow(CoreHarness.OTHER);
+        stalled.deliver(new ControllerEvent.Told(CONFIG));
+        stalled.pass(20_000);
+        for (FakeConsensus.Sent sent : stalled.raft.sent) {
+            h.deliver(new ControllerEvent.Relayed(CoreHarness.OTHER, sent.payload()));
+            agents.pass(1_000);
+        }
+        assertEquals(
+                1,
+                h.raft.log.stream()
+                        .flatMap(entry -> RecordCodec.decode(entry.command()).notes().getEventsList().stream())
+                        .filter(event -> event.getKind() == EventKind.CONFIG_CHANGED)
+                        .count());
+    }
+
+    @Test
+    void aNoteThatFitsNoRecordStopsNoMember() {
+        Notes stray = Notes.newBuilder()
+                .addOfRecords(RecordNote.newBuilder().setFirst(1).setCount(1))
+                .addOfRecords(RecordNote.newBuilder().setFirst(-1).setCount(-1))
+                .build();
+        FakeConsensus faulty = new FakeConsensus(CoreHarness.OTHER);
+        h.raft.log.stream()
+                .map(entry -> RecordCodec.decode(entry.command()))
+                .forEach(batch -> faulty.append(
+                        RecordCodec.encode(new DecidedBatch(1, batch.sequence(), batch.records(), stray))));
+        CoreHarness follower = member();
+        follower.deliver(new ControllerEvent.Committed(faulty.log));
+        assertEquals(h.core.state(), follower.core.state());
+    }
+
+    @Test
+    void anElectionIsAnnouncedBeforeItsEventIsMade() {
+        agents.pass(1_000);
+        List<Integer> electionsInHistory = new ArrayList<>();
+        h.onPush =
+                () -> electionsInHistory.add(h.events(EventKind.MASTER_CHANGED).size());
+        replicas.getFirst().kill();
+        replicas.getFirst().ended(1);
+        assertEquals(2, h.events(EventKind.MASTER_CHANGED).size());
+        assertEquals(1, electionsInHistory.getFirst());
     }
 
     private static Configuration members(

@@ -35,6 +35,7 @@ import io.mqcontroller.raft.core.EntryKind;
 import io.mqcontroller.raft.core.LogPosition;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.core.ProposalId;
+import io.mqcontroller.raft.core.RaftStatus;
 import io.mqcontroller.raft.node.ProposalResult;
 import io.mqcontroller.raft.node.ReadResult;
 import io.mqcontroller.raft.node.StateMachine;
@@ -125,6 +126,11 @@ final class ManyGroups {
         public List<Quorum.Voter> voters() {
             return Consensus.votersOf(
                     Configuration.ofVoters(List.of(self())), List.of(self()), _ -> List.of("10.255.0.1"));
+        }
+
+        @Override
+        public Optional<RaftStatus> status() {
+            return Optional.empty();
         }
 
         @Override

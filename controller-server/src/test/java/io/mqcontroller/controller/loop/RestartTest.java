@@ -104,25 +104,24 @@ class RestartTest {
 
     private byte[] relayOf(Broker b, long ageMs) {
         return RelayCodec.encode(
-                        new RelayCodec.Relay(
-                                java.util.List.of(new io.mqcontroller.controller.liveness.HeartbeatReport(
-                                        b.group,
-                                        new BrokerId(b.id),
-                                        b.address,
-                                        b.epoch,
-                                        b.maxOffset,
-                                        b.maxOffset,
-                                        10_000,
-                                        b.priority,
-                                        7,
-                                        h.nowMs - ageMs,
-                                        io.mqcontroller.controller.state.Fitness.FIT,
-                                        "",
-                                        -1,
-                                        "",
-                                        Candidacy.UNKNOWN,
-                                        Origin.INTERNAL)),
-                                java.util.List.of()),
+                        java.util.List.of(new io.mqcontroller.controller.liveness.HeartbeatReport(
+                                b.group,
+                                new BrokerId(b.id),
+                                b.address,
+                                b.epoch,
+                                b.maxOffset,
+                                b.maxOffset,
+                                10_000,
+                                b.priority,
+                                7,
+                                h.nowMs - ageMs,
+                                io.mqcontroller.controller.state.Fitness.FIT,
+                                "",
+                                -1,
+                                "",
+                                Candidacy.UNKNOWN,
+                                Origin.INTERNAL)),
+                        java.util.List.of(),
                         h.nowMs)
                 .toByteArray();
     }

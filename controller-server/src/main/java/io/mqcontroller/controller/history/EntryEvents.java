@@ -6,8 +6,10 @@ import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.proto.controller.Event;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Collects the events and amendments of one committed Raft entry, and gives each event its position, its time and its note. */
 final class EntryEvents {
@@ -15,6 +17,7 @@ final class EntryEvents {
     final long wallMs;
     final List<Event> events = new ArrayList<>();
     final List<Event> amendments = new ArrayList<>();
+    final Set<GroupKey> withRemovals = new HashSet<>();
 
     /** A record's position is the ordinal of its change of roles. All other events are numbered after the records. */
     private int nextOrdinal;
@@ -31,10 +34,9 @@ final class EntryEvents {
 
     /** Names the group, with the addresses that its replicas have after the entry, or had before their removal. */
     Event.Builder inGroup(Event.Builder event, GroupKey group) {
-        Optional<BrokerGroup> before = effect.before().group(group);
         Optional<BrokerGroup> after = effect.after().metadata().group(group);
-        if (!before.map(BrokerGroup::replicas).equals(after.map(BrokerGroup::replicas))) {
-            before.ifPresent(found -> putAddresses(event, found));
+        if (after.isEmpty() || withRemovals.contains(group)) {
+            effect.before().group(group).ifPresent(found -> putAddresses(event, found));
         }
         after.ifPresent(found -> putAddresses(event, found));
         return event.setGroup(EventFields.nameOf(group));

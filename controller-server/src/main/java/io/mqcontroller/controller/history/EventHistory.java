@@ -210,8 +210,11 @@ public final class EventHistory {
                         .build());
     }
 
-    /** Replaces all events. The Raft entries that the saved history covers add nothing afterwards. */
+    /** Replaces all events, unless they are newer, as after a rollback. The Raft entries that are covered add nothing afterwards. */
     public synchronized void restore(SavedHistory saved) {
+        if (saved.getIndex() < coveredIndex) {
+            return;
+        }
         Stream.of(setChanges, conditions, others).forEach(Deque::clear);
         byGroup.clear();
         saved.getEventsList().forEach(this::add);

@@ -12,7 +12,6 @@ import io.mqcontroller.proto.controller.EventKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +30,6 @@ public final class RecordEvents {
     /** The roles of the groups that the records have changed so far. */
     private final Map<GroupKey, Roles> changed = new HashMap<>();
 
-    private final Set<GroupKey> withRemovals = new HashSet<>();
     private final List<MetadataRecord.ReplicaDrained> drains = new ArrayList<>();
 
     private record Roles(Optional<BrokerId> master, int masterEpoch, SyncStateSet set) {
@@ -58,7 +56,7 @@ public final class RecordEvents {
         List<MetadataRecord> records = effect.records();
         for (MetadataRecord record : records) {
             if (record instanceof MetadataRecord.ReplicasRemoved removed) {
-                withRemovals.add(removed.group());
+                entry.withRemovals.add(removed.group());
             } else if (record instanceof MetadataRecord.ReplicaDrained drained) {
                 drains.add(drained);
             }
@@ -126,7 +124,7 @@ public final class RecordEvents {
         Set<BrokerId> old = before.set().members();
         Set<BrokerId> members = change.syncStateSet().members();
         EventCause cause = EventCause.SLAVE_BEHIND;
-        if (withRemovals.contains(change.group())) {
+        if (entry.withRemovals.contains(change.group())) {
             cause = EventCause.MEMBER_REMOVED;
         } else if (members.containsAll(old)) {
             cause = members.size() == old.size() ? EventCause.JOIN_REJECTED : EventCause.SLAVE_CAUGHT_UP;

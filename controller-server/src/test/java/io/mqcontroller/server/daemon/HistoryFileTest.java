@@ -50,6 +50,27 @@ class HistoryFileTest {
     }
 
     @Test
+    void theFilesEventsLiveOnInTheNextSnapshot() throws IOException {
+        save();
+        SavedHistory snapshot = read(1).save().orElseThrow();
+        Files.delete(store.resolve("history"));
+        EventHistory restarted = read(1);
+        restarted.restore(snapshot);
+        assertEquals(EVENTS, restarted.all());
+    }
+
+    @Test
+    void aSnapshotFromBeforeARollbackDoesNotReplaceTheNewerFile() throws IOException {
+        save();
+        EventHistory history = read(1);
+        history.restore(SavedHistory.newBuilder()
+                .addEvents(Event.newBuilder().setKind(EventKind.LEADER_CHANGED).setIndex(2))
+                .setIndex(2)
+                .build());
+        assertEquals(EVENTS, history.all());
+    }
+
+    @Test
     void aMissingForeignOrCorruptFileIsIgnored() throws IOException {
         assertEquals(List.of(), read(1).all());
         save();

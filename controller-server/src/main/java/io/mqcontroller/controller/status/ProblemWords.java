@@ -18,7 +18,6 @@ import io.mqcontroller.controller.state.ReplicaReport;
 import io.mqcontroller.proto.controller.GroupProblem;
 import io.mqcontroller.proto.controller.ProblemStep;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +41,7 @@ public final class ProblemWords {
     private final BrokerGroup group;
     private final LivenessView live;
     private final Copies copies;
+    private final GroupProblem.Builder message = GroupProblem.newBuilder();
 
     /** Its name as an argument of a command. */
     private final String name;
@@ -75,17 +75,16 @@ public final class ProblemWords {
         name = quoted(group.key().toString());
     }
 
-    /** The text begins with the group's name. The steps are in order of the harm that they can do. */
+    /** Call it once. The text begins with the group's name. The steps are in order of the harm that they can do. */
     GroupProblem addTo(GroupProblem brief, String site) {
         Collection<BrokerId> mentioned = mentioned();
         Optional<String> suspect = RejectedHistory.text(group, problem);
-        GroupProblem.Builder message = brief.toBuilder()
+        message.mergeFrom(brief)
                 .setGroup(StateMessages.of(group.key()))
                 .setText(group.key() + " " + suspect.orElseGet(() -> text(mentioned))
                         + (problem.detail().isEmpty() ? "" : ": " + problem.detail()))
                 .putAllValues(values(mentioned))
                 .setDetail(problem.detail())
-                .addAllSteps(steps(mentioned))
                 .setRunbook(site
                         + RUNBOOKS
                         + (suspect.isPresent()
@@ -93,6 +92,7 @@ public final class ProblemWords {
                                 : problem.reason().runbook()))
                 .setMaster(StateMessages.id(group.master()))
                 .addAllSyncStateSet(StateMessages.ids(group.syncStateSet().members()));
+        addSteps(mentioned);
         suspect.ifPresent(_ -> message.putValues("suspectMaster", master()));
         mentioned.forEach(id -> message.addReplicasBuilder()
                 .setBrokerId(id.value())
@@ -129,19 +129,6 @@ public final class ProblemWords {
             values.put("reason", pause.reason());
         });
         return values;
-    }
-
-    private static ProblemStep with(String key, Object value, ProblemStep step) {
-        return step.toBuilder().putValues(key, value.toString()).build();
-    }
-
-    private static ProblemStep step(StepKind kind, String text, String command, String risk) {
-        return ProblemStep.newBuilder()
-                .setCode(kind.name())
-                .setText(text)
-                .setCommand(command)
-                .setRisk(risk)
-                .build();
     }
 
     private Collection<BrokerId> mentioned() {
@@ -240,30 +227,6 @@ public final class ProblemWords {
                 + (open.size() == 1 ? "" : " (the newest of " + open.size() + " open losses)");
     }
 
-    private List<ProblemStep> afterLoss(Collection<BrokerId> holders) {
-        List<ProblemStep> steps = new ArrayList<>();
-        steps.add(step(
-                StepKind.LIST_TRUNCATED,
-                "Check what was lost, and which replica has saved it.",
-                "mqctl group truncated list " + name,
-                ""));
-        startAgain(steps, holders.stream().filter(id -> !live.isAlive(id)).toList());
-        if (group.losses().stream()
-                .anyMatch(loss -> loss.isOpen() && loss.truncation().isPresent())) {
-            steps.add(step(
-                    StepKind.RESEND_TRUNCATED,
-                    "Resend the saved messages to the current master.",
-                    "mqctl group truncated resend " + name + " --yes",
-                    "Consumers receive the messages out of order, and may receive some twice."));
-        }
-        steps.add(step(
-                StepKind.DISMISS_LOSS,
-                "Only if the messages are not needed or cannot be recovered: dismiss the loss.",
-                "mqctl group truncated dismiss " + name + " --yes",
-                "The messages are not delivered, and their saved copy expires."));
-        return steps;
-    }
-
     private String master() {
         return group.master().map(BrokerId::toString).orElse("none");
     }
@@ -312,97 +275,51 @@ public final class ProblemWords {
         return ids(ids) + (ids.size() == 1 ? " is" : " are");
     }
 
-    private List<ProblemStep> steps(Collection<BrokerId> mentioned) {
-        List<ProblemStep> steps = new ArrayList<>();
-        steps.add(step(
-                StepKind.LOOK,
-                "Check which replicas are alive and in sync, and what prevents an election.",
-                "mqctl group describe " + name,
-                ""));
+    /** Adds a step, to which the caller may add its command, risk and values. */
+    private ProblemStep.Builder step(StepKind kind, String text) {
+        return message.addStepsBuilder().setCode(kind.name()).setText(text);
+    }
+
+    private void addSteps(Collection<BrokerId> mentioned) {
+        if (problem.reason() != Reason.MESSAGES_LOST) {
+            step(StepKind.LOOK, "Check which replicas are alive and in sync, and what prevents an election.")
+                    .setCommand("mqctl group describe " + name);
+        }
         List<BrokerId> dead = mentioned.stream().filter(id -> !live.isAlive(id)).toList();
         switch (problem.reason()) {
             case NO_MASTER -> {
-                startAgain(steps, dead);
-                afterLossOfAll(steps);
+                startAgain(dead);
+                afterLossOfAll();
             }
-            case MESSAGES_LOST -> {
-                return afterLoss(mentioned);
-            }
+            case MESSAGES_LOST -> afterLoss(dead);
             case FAILOVER_PAUSED, ELECTIONS_PAUSED -> {
-                startAgain(steps, dead);
-                steps.add(step(
-                        StepKind.RESUME_ELECTIONS,
-                        "When the maintenance is over, resume automatic elections.",
-                        inputs.pause().orElseThrow().allGroups() ? "mqctl resume" : "mqctl resume " + name,
-                        ""));
+                startAgain(dead);
+                step(StepKind.RESUME_ELECTIONS, "When the maintenance is over, resume automatic elections.")
+                        .setCommand(inputs.pause().orElseThrow().allGroups() ? "mqctl resume" : "mqctl resume " + name);
             }
-            case FIRST_ELECTION_WAITS -> {
-                oldMaster()
-                        .ifPresent(address -> steps.add(with(
-                                "address",
-                                address,
-                                step(
-                                        StepKind.START_OLD_MASTER,
-                                        "Start the old master " + address + " in controller mode.",
-                                        "",
-                                        ""))));
-                startAgain(steps, dead);
-                mentioned.stream()
-                        .filter(live::isAlive)
-                        .findFirst()
-                        .ifPresent(id -> steps.add(step(
-                                StepKind.FORESEE_FIRST_ELECTION,
-                                "If all replicas of the group are running, check what an election would lose now.",
-                                "mqctl group elect " + name + " --to " + id + " --dry-run",
-                                "")));
-            }
-            case LOG_DAMAGED ->
-                mentioned.forEach(id -> steps.add(with(
-                        "id",
-                        id,
-                        step(
-                                StepKind.REPAIR_LOG,
-                                "Have replica " + id + " replicate the corrupt range again, and check its disk.",
-                                "mqctl group repair " + name + " --id " + id,
-                                ""))));
+            case FIRST_ELECTION_WAITS -> beforeFirstElection(mentioned, dead);
+            case LOG_DAMAGED -> mentioned.forEach(this::repair);
             case NO_OTHER_IN_SYNC, REPLICA_DEAD -> {
-                startAgain(steps, dead);
-                remove(steps, dead);
+                startAgain(dead);
+                dead.stream().filter(id -> !isStarting(id)).forEach(this::remove);
             }
             case TOO_FEW_IN_SYNC, TOO_FEW_AFTER_FAILOVER -> {
-                startAgain(steps, dead);
+                startAgain(dead);
                 if (mentioned.isEmpty()) {
-                    steps.add(step(
-                            StepKind.ADD_REPLICA,
-                            "Start another broker with the same brokerClusterName and brokerName, and an empty store.",
-                            "",
-                            ""));
+                    addReplica("another");
                 }
             }
             case ONE_REPLICA -> {
-                steps.add(step(
-                        StepKind.ADD_REPLICA,
-                        "Start a second broker with the same brokerClusterName and brokerName, and an empty store.",
-                        "",
-                        ""));
-                steps.add(step(
-                        StepKind.EXPECT_ONE_REPLICA,
-                        "If one replica is intended, declare that to clear this problem.",
-                        "mqctl group expect " + name + " --replicas 1",
-                        ""));
+                addReplica("a second");
+                step(StepKind.EXPECT_ONE_REPLICA, "If one replica is intended, declare that to clear this problem.")
+                        .setCommand("mqctl group expect " + name + " --replicas 1");
             }
             case STORE_REJECTS_WRITES, DISK_NEARLY_FULL ->
-                steps.add(step(
-                        StepKind.FREE_DISK_SPACE,
-                        "Free or add disk space on each replica, and check the disks.",
-                        "",
-                        ""));
+                step(StepKind.FREE_DISK_SPACE, "Free or add disk space on each replica, and check the disks.");
             case IDENTITY_CONFLICT ->
-                steps.add(step(
+                step(
                         StepKind.STOP_COPY,
-                        "Stop the rejected broker, and keep its store: it may hold messages that no replica has.",
-                        "",
-                        ""));
+                        "Stop the rejected broker, and keep its store: it may hold messages that no replica has.");
             case ELECTION_WAITS,
                     MASTER_NOT_CONFIRMED,
                     REPLICA_NOT_IN_SYNC,
@@ -418,70 +335,93 @@ public final class ProblemWords {
                 // Passes, or the first step says what is in the way.
             }
         }
-        return steps;
     }
 
     /** A restart would throw away the progress of a broker that is loading its store. */
-    private void startAgain(List<ProblemStep> steps, Collection<BrokerId> dead) {
-        List<BrokerId> starting = dead.stream().filter(this::isStarting).toList();
-        List<BrokerId> stopped = dead.stream().filter(id -> !isStarting(id)).toList();
-        if (!starting.isEmpty()) {
-            steps.add(stepAbout(starting, StepKind.AWAIT_START, "Wait for the start of"));
+    private void startAgain(Collection<BrokerId> dead) {
+        stepAbout(dead.stream().filter(this::isStarting).toList(), StepKind.AWAIT_START, "Wait for the start of");
+        stepAbout(dead.stream().filter(id -> !isStarting(id)).toList(), StepKind.START_REPLICAS, "Restart");
+    }
+
+    private void stepAbout(List<BrokerId> brokers, StepKind kind, String verb) {
+        if (!brokers.isEmpty()) {
+            String where = brokers.stream()
+                    .map(id -> id + " at " + group.replicas().get(id).address())
+                    .collect(Collectors.joining(", "));
+            step(kind, verb + (brokers.size() == 1 ? " broker " : " brokers ") + where + ".")
+                    .putValues("where", where);
         }
-        if (!stopped.isEmpty()) {
-            steps.add(stepAbout(stopped, StepKind.START_REPLICAS, "Restart"));
+    }
+
+    private void addReplica(String which) {
+        step(
+                StepKind.ADD_REPLICA,
+                "Start " + which + " broker with the same brokerClusterName and brokerName, and an empty store.");
+    }
+
+    private void repair(BrokerId id) {
+        step(StepKind.REPAIR_LOG, "Have replica " + id + " replicate the corrupt range again, and check its disk.")
+                .setCommand("mqctl group repair " + name + " --id " + id)
+                .putValues("id", id.toString());
+    }
+
+    private void remove(BrokerId id) {
+        String text =
+                "Only if replica " + id + " is lost permanently: remove it, or start an empty broker in its place.";
+        step(StepKind.REMOVE_REPLICA, text)
+                .setCommand("mqctl group clean " + name + " " + id + " --yes")
+                .setRisk("Messages that only this replica has are lost. The replica cannot return under the same id."
+                        + " With fewer than three replicas, an unset minInSyncReplicas returns to 1.")
+                .putValues("id", id.toString());
+    }
+
+    private void beforeFirstElection(Collection<BrokerId> replicas, Collection<BrokerId> dead) {
+        oldMaster()
+                .ifPresent(address -> step(
+                                StepKind.START_OLD_MASTER, "Start the old master " + address + " in controller mode.")
+                        .putValues("address", address));
+        startAgain(dead);
+        Optional<BrokerId> running = replicas.stream().filter(live::isAlive).findFirst();
+        if (running.isPresent()) {
+            step(
+                            StepKind.FORESEE_FIRST_ELECTION,
+                            "If all replicas of the group are running, check what an election would lose now.")
+                    .setCommand("mqctl group elect " + name + " --to " + running.get() + " --dry-run");
         }
     }
 
-    private ProblemStep stepAbout(List<BrokerId> brokers, StepKind kind, String verb) {
-        String where = brokers.stream()
-                .map(id -> id + " at " + group.replicas().get(id).address())
-                .collect(Collectors.joining(", "));
-        return with(
-                "where",
-                where,
-                step(kind, verb + (brokers.size() == 1 ? " broker " : " brokers ") + where + ".", "", ""));
+    private void afterLoss(Collection<BrokerId> deadHolders) {
+        step(StepKind.LIST_TRUNCATED, "Check what was lost, and which replica has saved it.")
+                .setCommand("mqctl group truncated list " + name);
+        startAgain(deadHolders);
+        if (group.losses().stream()
+                .anyMatch(loss -> loss.isOpen() && loss.truncation().isPresent())) {
+            step(StepKind.RESEND_TRUNCATED, "Resend the saved messages to the current master.")
+                    .setCommand("mqctl group truncated resend " + name + " --yes")
+                    .setRisk("Consumers receive the messages out of order, and may receive some twice.");
+        }
+        step(StepKind.DISMISS_LOSS, "Only if the messages are not needed or cannot be recovered: dismiss the loss.")
+                .setCommand("mqctl group truncated dismiss " + name + " --yes")
+                .setRisk("The messages are not delivered, and their saved copy expires.");
     }
 
-    private void remove(List<ProblemStep> steps, Collection<BrokerId> dead) {
-        dead.stream()
-                .filter(id -> !isStarting(id))
-                .forEach(
-                        id -> steps.add(
-                                with(
-                                        "id",
-                                        id,
-                                        step(
-                                                StepKind.REMOVE_REPLICA,
-                                                "Only if replica " + id
-                                                        + " is lost permanently: remove it, or start an empty broker in its place.",
-                                                "mqctl group clean " + name + " " + id + " --yes",
-                                                "Messages that only this replica has are lost. The replica cannot return under the same id."
-                                                        + " With fewer than three replicas, an unset minInSyncReplicas returns to 1."))));
-    }
-
-    private void afterLossOfAll(List<ProblemStep> steps) {
+    private void afterLossOfAll() {
         Candidates candidates = new Candidates(group, live);
         if (UncleanPolicy.leastLoss(group, live)
                 .filter(id -> !candidates.isClean(id))
                 .isPresent()) {
-            steps.add(step(
-                    StepKind.FORESEE_UNCLEAN_ELECTION,
-                    "Check what an unclean election of this group would lose.",
-                    "mqctl group elect " + name + " --unclean --dry-run",
-                    ""));
-            steps.add(step(
-                    StepKind.ELECT_WITH_LOSS,
-                    "Only if all in-sync replicas are lost permanently: elect the best live replica.",
-                    "mqctl group elect " + name + " --unclean --yes",
-                    "Acknowledged messages that the new master lacks are lost."));
+            step(StepKind.FORESEE_UNCLEAN_ELECTION, "Check what an unclean election of this group would lose.")
+                    .setCommand("mqctl group elect " + name + " --unclean --dry-run");
+            step(
+                            StepKind.ELECT_WITH_LOSS,
+                            "Only if all in-sync replicas are lost permanently: elect the best live replica.")
+                    .setCommand("mqctl group elect " + name + " --unclean --yes")
+                    .setRisk("Acknowledged messages that the new master lacks are lost.");
         }
         if (group.replicas().keySet().stream().noneMatch(id -> live.isAlive(id) || isStarting(id))) {
-            steps.add(step(
-                    StepKind.REMOVE_GROUP,
-                    "Only if the group is no longer needed: remove it.",
-                    "mqctl group clean " + name + " --all --yes",
-                    "The controllers delete their record of the group permanently."));
+            step(StepKind.REMOVE_GROUP, "Only if the group is no longer needed: remove it.")
+                    .setCommand("mqctl group clean " + name + " --all --yes")
+                    .setRisk("The controllers delete their record of the group permanently.");
         }
     }
 

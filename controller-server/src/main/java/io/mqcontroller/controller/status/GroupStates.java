@@ -5,6 +5,8 @@ import io.mqcontroller.controller.state.GroupProblem.Reason;
 import io.mqcontroller.controller.state.GroupProblem.State;
 import io.mqcontroller.proto.controller.GroupStatusOrBuilder;
 import io.mqcontroller.proto.controller.ReplicaStatus;
+import io.mqcontroller.proto.controller.SlaveLag;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
@@ -31,7 +33,7 @@ public final class GroupStates {
         Predicate<ReplicaStatus> isDead = replica -> group.hasAssessment() && !replica.getAlive();
         if (group.getMaster() == 0) {
             return group.getEverElected() ? GroupCondition.NONE : GroupCondition.FRESH;
-        } else if (any(group, isDead.and(replica -> replica.getBrokerId() == group.getMaster()))) {
+        } else if (masterOf(group).filter(isDead).isPresent()) {
             return GroupCondition.DEAD;
         }
         GroupCondition worst =
@@ -40,19 +42,34 @@ public final class GroupStates {
             // A loss is a fact of the past. Any milder word would imply that the group works.
             return worst == GroupCondition.LOST ? worst : GroupCondition.UNKNOWN;
         } else if (worst != GroupCondition.OK) {
-            return worst == GroupCondition.BEHIND && any(group, isDead) ? GroupCondition.DEGRADED : worst;
+            return worst == GroupCondition.BEHIND
+                            && group.getReplicasList().stream().anyMatch(isDead)
+                    ? GroupCondition.DEGRADED
+                    : worst;
         } else if (stateOf(group) != State.OK) {
             return GroupCondition.DEGRADED;
         }
-        return any(
-                        group,
-                        replica -> replica.getRoughLag().getMs() > 0
-                                || replica.getRoughLag().getBytes() > 0)
-                ? GroupCondition.BEHIND
-                : GroupCondition.OK;
+        return lags(group) ? GroupCondition.BEHIND : GroupCondition.OK;
     }
 
-    private static boolean any(GroupStatusOrBuilder group, Predicate<ReplicaStatus> wanted) {
-        return group.getReplicasList().stream().anyMatch(wanted);
+    /** Whether a live slave lags by more than is normal. That is no problem of its group while it stays in sync. */
+    public static boolean lags(GroupStatusOrBuilder group) {
+        for (ReplicaStatus replica : group.getReplicasList()) {
+            SlaveLag lag = replica.getRoughLag();
+            if (replica.getAlive() && (lag.getMs() > 0 || lag.getBytes() > 0)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    public static Optional<ReplicaStatus> masterOf(GroupStatusOrBuilder group) {
+        return group.getReplicasList().stream()
+                .filter(replica -> replica.getBrokerId() == group.getMaster())
+                .findFirst();
+    }
+
+    public static boolean hasLiveMaster(GroupStatusOrBuilder group) {
+        return masterOf(group).filter(ReplicaStatus::getAlive).isPresent();
     }
 }

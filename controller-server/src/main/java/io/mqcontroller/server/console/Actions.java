@@ -10,6 +10,7 @@ import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.status.GroupStates;
 import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.shared.broker.MessageBounds;
@@ -52,7 +53,7 @@ final class Actions {
             if (!(reply instanceof Reply.Done<GroupsReply>(GroupsReply page))) {
                 return CompletableFuture.completedFuture(failureOf(reply));
             }
-            if (page.getGroupsList().stream().anyMatch(GroupPage::hasLiveMaster)) {
+            if (page.getGroupsList().stream().anyMatch(GroupStates::hasLiveMaster)) {
                 return CompletableFuture.completedFuture(ConsoleMessage.MASTER_ALIVE.response());
             }
             ElectMaster wanted = new ElectMaster(

@@ -5,6 +5,7 @@ import io.mqcontroller.controller.api.ControllerView;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Refusal;
+import io.mqcontroller.controller.status.GroupStates;
 import io.mqcontroller.proto.controller.ElectionForecast;
 import io.mqcontroller.proto.controller.Eligibility;
 import io.mqcontroller.proto.controller.EventsRequest;
@@ -42,11 +43,6 @@ final class GroupPage {
 
     static GroupQuery query(GroupKey group) {
         return new GroupQuery(group.cluster(), group.brokerName(), Optional.empty(), 1);
-    }
-
-    static boolean hasLiveMaster(GroupStatus group) {
-        return group.getReplicasList().stream()
-                .anyMatch(replica -> replica.getBrokerId() == group.getMaster() && replica.getAlive());
     }
 
     CompletionStage<ApiResponse> of(ActionTarget target) {
@@ -156,7 +152,7 @@ final class GroupPage {
     private static @Nullable Object electionObstacle(GroupStatus group, String rejection, Reason reason) {
         if (!GroupJson.isLivenessKnown(group)) {
             return ConsoleMessage.LIVENESS_UNKNOWN.fields();
-        } else if (hasLiveMaster(group)) {
+        } else if (GroupStates.hasLiveMaster(group)) {
             return ConsoleMessage.MASTER_ALIVE.fields();
         } else if (rejection.isEmpty()) {
             return null;

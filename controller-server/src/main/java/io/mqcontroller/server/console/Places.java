@@ -1,6 +1,7 @@
 package io.mqcontroller.server.console;
 
 import io.mqcontroller.controller.api.ControllerView;
+import io.mqcontroller.controller.status.GroupStates;
 import io.mqcontroller.controller.status.StateMessages;
 import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.Outlook;
@@ -187,7 +188,7 @@ final class Places {
         List<Object> named = new ArrayList<>();
         int staying = 0;
         for (GroupStatus group : machine.groups) {
-            Optional<ConsoleMessage> why = masterOf(group)
+            Optional<ConsoleMessage> why = GroupStates.masterOf(group)
                     .filter(master -> isOn(master, machine.name))
                     .flatMap(_ -> whyMasterStays(group, machine.name));
             if (why.isPresent() && ++staying <= MAX_NAMED) {
@@ -201,7 +202,7 @@ final class Places {
 
     /** @param machine is drained with the master; empty if only the master is */
     static Optional<ConsoleMessage> whyMasterStays(GroupStatus group, String machine) {
-        if (masterOf(group).filter(master -> !master.getAgent()).isPresent()) {
+        if (GroupStates.masterOf(group).filter(master -> !master.getAgent()).isPresent()) {
             return Optional.of(ConsoleMessage.MASTER_WITHOUT_AGENT);
         } else if (!GroupJson.isLivenessKnown(group)) {
             return Optional.of(ConsoleMessage.LIVENESS_UNKNOWN);
@@ -209,12 +210,6 @@ final class Places {
         boolean moves = group.getReplicasList().stream()
                 .anyMatch(replica -> replica.getSwitchoverTarget() && !isOn(replica, machine));
         return moves ? Optional.empty() : Optional.of(ConsoleMessage.NO_SUCCESSOR);
-    }
-
-    private static Optional<ReplicaStatus> masterOf(GroupStatus group) {
-        return group.getReplicasList().stream()
-                .filter(replica -> replica.getBrokerId() == group.getMaster())
-                .findFirst();
     }
 
     private static boolean isOn(ReplicaStatus replica, String machine) {

@@ -1,9 +1,9 @@
 package io.mqcontroller.server.metrics;
 
 import io.mqcontroller.controller.api.ControllerView;
+import io.mqcontroller.controller.status.GroupStates;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.GroupStatus;
-import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.server.metrics.GroupGauge.Scope;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -54,20 +54,8 @@ public final class GroupMetrics {
             return switch (group.getProblem().getSeverity()) {
                 case "critical" -> CRITICAL;
                 case "warning" -> WARNING;
-                default -> lags(group) ? LAGGING : group.hasProblem() ? INFO : HEALTHY;
+                default -> GroupStates.lags(group) ? LAGGING : group.hasProblem() ? INFO : HEALTHY;
             };
-        }
-
-        /** A slave that lags while it stays in sync is no problem of its group, but it has alerts. */
-        private static boolean lags(GroupStatus group) {
-            for (ReplicaStatus replica : group.getReplicasList()) {
-                if (replica.getAlive()
-                        && (replica.getRoughLag().getMs() > 0
-                                || replica.getRoughLag().getBytes() > 0)) {
-                    return true;
-                }
-            }
-            return false;
         }
     }
 

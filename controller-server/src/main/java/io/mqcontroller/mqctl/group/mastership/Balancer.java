@@ -1,11 +1,11 @@
 package io.mqcontroller.mqctl.group.mastership;
 
+import io.mqcontroller.controller.status.GroupStates;
 import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.group.mastership.MasterBalance.Broker;
 import io.mqcontroller.mqctl.group.mastership.MasterBalance.Move;
 import io.mqcontroller.mqctl.group.mastership.MasterBalance.Place;
-import io.mqcontroller.mqctl.group.status.GroupReports;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
 import io.mqcontroller.proto.controller.ClientFrame;
@@ -132,7 +132,7 @@ public final class Balancer {
             report.line("nothing to move: no switchover would improve the balance");
         }
         long fixed = groups.stream()
-                .filter(group -> GroupReports.masterOf(group)
+                .filter(group -> GroupStates.masterOf(group)
                         .filter(master -> !master.getAgent())
                         .isPresent())
                 .count();

@@ -1,8 +1,8 @@
 package io.mqcontroller.mqctl.group.mastership;
 
+import io.mqcontroller.controller.status.GroupStates;
 import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.group.Groups;
-import io.mqcontroller.mqctl.group.status.GroupReports;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.proto.controller.AssessmentOptions;
@@ -68,7 +68,7 @@ public final class ElectCommand extends SessionCommand {
         }
         boolean replaces = target != 0
                 && target != before.getMaster()
-                && GroupReports.masterOf(before).map(ReplicaStatus::getAlive).orElse(false);
+                && GroupStates.masterOf(before).map(ReplicaStatus::getAlive).orElse(false);
         if (dryRun) {
             return foresee(before, replaces);
         }
@@ -105,7 +105,7 @@ public final class ElectCommand extends SessionCommand {
 
     /** Turns {@code --unclean} into the election of one named replica that may lose messages. */
     private void prepareUnclean(GroupStatus group) throws CallException {
-        if (GroupReports.masterOf(group).filter(ReplicaStatus::getAlive).isPresent()) {
+        if (GroupStates.masterOf(group).filter(ReplicaStatus::getAlive).isPresent()) {
             throw new CallException(
                     ExitCode.PRECONDITION,
                     "master " + group.getMaster() + " of " + Groups.name(group.getGroup())
@@ -133,8 +133,7 @@ public final class ElectCommand extends SessionCommand {
 
     /** Only an agent can wait until the next master has everything. */
     private static String whatIsLost(GroupStatus group) {
-        boolean agent =
-                GroupReports.masterOf(group).map(ReplicaStatus::getAgent).orElse(false);
+        boolean agent = GroupStates.masterOf(group).map(ReplicaStatus::getAgent).orElse(false);
         return agent ? "" : "; it runs without the agent, so messages that only the master has would be LOST";
     }
 
@@ -165,7 +164,7 @@ public final class ElectCommand extends SessionCommand {
         }
         boolean allowable = target != 0
                 && !mayLose
-                && !GroupReports.hasLiveMaster(group)
+                && !GroupStates.hasLiveMaster(group)
                 && Groups.eligibility(assessed(session().controllers(), true), target)
                         .getElection()
                         .getObstacle()

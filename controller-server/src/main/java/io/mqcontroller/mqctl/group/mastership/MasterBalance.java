@@ -1,5 +1,6 @@
 package io.mqcontroller.mqctl.group.mastership;
 
+import io.mqcontroller.controller.status.GroupStates;
 import io.mqcontroller.mqctl.group.status.GroupReports;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.GroupStatus;
@@ -44,7 +45,7 @@ final class MasterBalance {
                     .filter(ReplicaStatus::getAlive)
                     .map(zones::placeOf)
                     .forEach(place -> counts.add(place, 0));
-            GroupReports.masterOf(group).ifPresent(master -> {
+            GroupStates.masterOf(group).ifPresent(master -> {
                 Broker now = new Broker(master.getBrokerId(), zones.placeOf(master));
                 counts.add(now.place(), 1);
                 if (master.getAgent()) {

@@ -1,5 +1,6 @@
 package io.mqcontroller.mqctl.group.mastership;
 
+import io.mqcontroller.controller.status.GroupStates;
 import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.group.Groups;
@@ -190,6 +191,6 @@ public final class SwitchOverCommand extends SessionCommand {
     }
 
     private static boolean hasAgent(GroupStatus group) {
-        return GroupReports.masterOf(group).map(ReplicaStatus::getAgent).orElse(false);
+        return GroupStates.masterOf(group).map(ReplicaStatus::getAgent).orElse(false);
     }
 }

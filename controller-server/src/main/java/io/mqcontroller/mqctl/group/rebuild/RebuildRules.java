@@ -4,6 +4,7 @@ import io.mqcontroller.controller.decide.RejectedHistory;
 import io.mqcontroller.controller.state.Explanation;
 import io.mqcontroller.controller.state.GroupProblem;
 import io.mqcontroller.controller.state.Unfitness;
+import io.mqcontroller.controller.status.GroupStates;
 import io.mqcontroller.mqctl.group.status.GroupReports;
 import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.LogState;
@@ -25,7 +26,7 @@ record RebuildRules(GroupStatus group, ReplicaStatus replica) {
         if (replica.getBrokerId() == group.getMaster()) {
             return Optional.of("it is the master; switch over first");
         }
-        Optional<ReplicaStatus> live = GroupReports.masterOf(group).filter(ReplicaStatus::getAlive);
+        Optional<ReplicaStatus> live = GroupStates.masterOf(group).filter(ReplicaStatus::getAlive);
         if (live.isEmpty() || GroupReports.has(group, GroupProblem.Reason.MASTER_NOT_CONFIRMED)) {
             return Optional.of(
                     "the group has no working master, and may need this store; see the runbook BrokerGroupWithoutMaster");
@@ -94,7 +95,7 @@ record RebuildRules(GroupStatus group, ReplicaStatus replica) {
 
     /** 0 if the master does not report where its log begins. */
     long masterLogBytes() {
-        return GroupReports.masterOf(group)
+        return GroupStates.masterOf(group)
                 .filter(ReplicaStatus::hasMinOffset)
                 .map(master -> master.getMaxOffset() - master.getMinOffset())
                 .orElse(0L);

@@ -1,10 +1,10 @@
 package io.mqcontroller.mqctl.group.replicas;
 
+import io.mqcontroller.controller.status.GroupStates;
 import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.client.Waiting;
 import io.mqcontroller.mqctl.group.Groups;
-import io.mqcontroller.mqctl.group.status.GroupReports;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Units;
 import io.mqcontroller.proto.controller.CleanGroupRequest;
@@ -142,7 +142,7 @@ public final class ReplaceReplicaCommand extends SessionCommand {
         if (fresh.getLagKnown()) {
             return ": it lags by " + Units.bytes(fresh.getLagBytes());
         }
-        return GroupReports.masterOf(group)
+        return GroupStates.masterOf(group)
                 .filter(master -> master.getMaxOffset() >= 0 && fresh.getMaxOffset() >= 0)
                 .map(master ->
                         ": it lags by about " + Units.bytes(Math.max(0, master.getMaxOffset() - fresh.getMaxOffset())))

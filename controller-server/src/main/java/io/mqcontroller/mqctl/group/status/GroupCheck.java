@@ -3,6 +3,7 @@ package io.mqcontroller.mqctl.group.status;
 import io.mqcontroller.controller.state.GroupProblem.Check;
 import io.mqcontroller.controller.state.GroupProblem.Reason;
 import io.mqcontroller.controller.state.Unfitness;
+import io.mqcontroller.controller.status.GroupStates;
 import io.mqcontroller.mqctl.group.WorkReports;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.proto.controller.GroupStatus;
@@ -34,7 +35,7 @@ public record GroupCheck(Duration maxAge, long maxBehind, boolean acceptsReadOnl
         List<String> troubles = new ArrayList<>();
         if (group.getState().equals("new")) {
             troubles.add("the group has not elected its first master yet");
-        } else if (!GroupReports.hasLiveMaster(group)) {
+        } else if (!GroupStates.hasLiveMaster(group)) {
             troubles.add("the group has no live master");
         } else if (!group.getAssessment().getAcceptsWrites() && !failsOnlyTheCommand(group)) {
             troubles.add("the group " + GroupReports.withoutName(group, group.getReplicaProblem()));

@@ -1,5 +1,6 @@
 package io.mqcontroller.mqctl.group.status;
 
+import io.mqcontroller.controller.status.GroupStates;
 import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.group.Loss;
 import io.mqcontroller.mqctl.group.WorkReports;
@@ -51,7 +52,7 @@ public final class GroupDescription {
         new ReplicationLinks(group).addTo(report);
         addIncidents(report, group);
         report.table(replicas(group));
-        GroupReports.masterOf(group).ifPresent(master -> explainOlderEpochs(report, group, master));
+        GroupStates.masterOf(group).ifPresent(master -> explainOlderEpochs(report, group, master));
         addByReplicas(report, group, replica -> replica.hasDurability() ? text(replica.getDurability()) : "");
         addByReplicas(report, group, replica -> text(replica.getCompanion()));
         for (SurvivalQuestion question : SurvivalQuestion.values()) {

@@ -1,5 +1,6 @@
 package io.mqcontroller.mqctl.group.status;
 
+import io.mqcontroller.controller.status.GroupStates;
 import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.group.Loss;
 import io.mqcontroller.mqctl.group.ReplicaNames;
@@ -111,7 +112,7 @@ public record GroupOverview(List<GroupStatus> groups, Optional<Cell> remark) {
             table.row(
                     Groups.name(group.getGroup()),
                     GroupReports.stateCell(group),
-                    GroupReports.masterOf(group)
+                    GroupStates.masterOf(group)
                             .map(master -> describe(group, master))
                             .orElse(Table.NOTHING),
                     Cell.text(slaves));

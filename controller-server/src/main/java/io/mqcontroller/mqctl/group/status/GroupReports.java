@@ -4,6 +4,7 @@ import io.mqcontroller.controller.decide.RiskKind;
 import io.mqcontroller.controller.decide.Survivors;
 import io.mqcontroller.controller.state.GroupCondition;
 import io.mqcontroller.controller.state.GroupProblem.Reason;
+import io.mqcontroller.controller.status.GroupStates;
 import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.group.OlderLeader;
 import io.mqcontroller.mqctl.report.Cell;
@@ -22,7 +23,6 @@ import io.mqcontroller.wire.json.Fields;
 import io.mqcontroller.wire.json.GroupJson;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -45,14 +45,6 @@ public final class GroupReports {
     /** Whether the leader has found this problem, even if it is not the worst. */
     public static boolean has(GroupStatus group, Reason reason) {
         return group.getAssessment().getProblemsList().contains(reason.name());
-    }
-
-    public static boolean hasLiveMaster(GroupStatus group) {
-        return masterOf(group).filter(ReplicaStatus::getAlive).isPresent();
-    }
-
-    public static Optional<ReplicaStatus> masterOf(GroupStatus group) {
-        return Groups.findReplica(group, group.getMaster());
     }
 
     /** The group with only these replicas, any of which may be its master by then. */
@@ -104,7 +96,9 @@ public final class GroupReports {
                     group.getGroup().getCluster(),
                     group.getGroup().getBrokerName(),
                     group.getMaster() == 0 ? "-" : group.getMaster(),
-                    Cell.text(masterOf(group).map(ReplicaStatus::getAddress).orElse("")),
+                    Cell.text(GroupStates.masterOf(group)
+                            .map(ReplicaStatus::getAddress)
+                            .orElse("")),
                     group.getMasterEpoch(),
                     setOf(group),
                     group.getSyncStateSetEpoch(),

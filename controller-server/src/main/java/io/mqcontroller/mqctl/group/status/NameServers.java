@@ -1,5 +1,6 @@
 package io.mqcontroller.mqctl.group.status;
 
+import io.mqcontroller.controller.status.GroupStates;
 import io.mqcontroller.mqctl.admin.AdminClient;
 import io.mqcontroller.mqctl.admin.AdminOptions;
 import io.mqcontroller.mqctl.admin.BrokerAdmin;
@@ -31,7 +32,7 @@ public final class NameServers {
         }
         Optional<ReplicaStatus> master = Groups.all(session.controllers(), "").stream()
                 .sorted(Comparator.comparing(group -> !("/" + Groups.name(group.getGroup())).endsWith("/" + preferred)))
-                .flatMap(group -> GroupReports.masterOf(group).stream())
+                .flatMap(group -> GroupStates.masterOf(group).stream())
                 .filter(ReplicaStatus::getAlive)
                 .findFirst();
         return master.isEmpty()

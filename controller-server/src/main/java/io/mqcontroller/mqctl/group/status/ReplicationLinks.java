@@ -1,5 +1,6 @@
 package io.mqcontroller.mqctl.group.status;
 
+import io.mqcontroller.controller.status.GroupStates;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.proto.controller.GroupStatus;
@@ -28,7 +29,7 @@ public record ReplicationLinks(GroupStatus group) {
 
     private Stream<ReplicaStatus> slaves() {
         return alive().filter(
-                        replica -> GroupReports.hasLiveMaster(group) && replica.getBrokerId() != group.getMaster());
+                        replica -> GroupStates.hasLiveMaster(group) && replica.getBrokerId() != group.getMaster());
     }
 
     /** The addresses of the slaves that replicate with TLS. */

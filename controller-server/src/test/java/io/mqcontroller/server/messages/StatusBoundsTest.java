@@ -43,6 +43,17 @@ class StatusBoundsTest {
         }
     }
 
+    /** The leader copies such values into a group's status, and a builder throws if it gets an unrecognized one. */
+    @Test
+    void anEnumValueThatOnlyANewerAgentKnowsCountsAsNotReported() {
+        AgentStatus.Builder status = ordinary().setCompanionValue(99);
+        status.getLogComparisonBuilder().setStateValue(99);
+
+        AgentStatus.Builder expected = ordinary();
+        expected.getLogComparisonBuilder().clearState();
+        assertEquals(expected.build(), bounds.bound(status.build()));
+    }
+
     @Test
     void everyTextListAndNumberIsBoundedAtEveryDepth() {
         UnknownFieldSet unknown = UnknownFieldSet.newBuilder()

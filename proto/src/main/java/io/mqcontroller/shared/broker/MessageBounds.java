@@ -1,5 +1,6 @@
 package io.mqcontroller.shared.broker;
 
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import java.util.List;
@@ -8,7 +9,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Bounds a report of an agent, so that the leader can keep and show it as it is. Texts are short and printable, lists are short, unsigned
- * numbers are not negative in Java, and unknown fields are dropped. It goes by the schema, so a new field is bounded too.
+ * numbers are not negative in Java, and unknown fields and enum values are dropped. It goes by the schema, so a new field is
+ * bounded too.
  */
 @NullMarked
 public final class MessageBounds {
@@ -26,13 +28,20 @@ public final class MessageBounds {
         message.getAllFields().forEach((field, value) -> {
             if (value instanceof List<?> list) {
                 list.stream()
+                        .filter(MessageBounds::isKnown)
                         .limit(field.getType() == FieldDescriptor.Type.STRING ? MAX_TEXTS : MAX_ELEMENTS)
                         .forEach(element -> bounded.addRepeatedField(field, bound(field, element)));
-            } else {
+            } else if (isKnown(value)) {
                 bounded.setField(field, bound(field, value));
             }
         });
         return (T) bounded.build();
+    }
+
+    /** A builder throws if it gets the {@code UNRECOGNIZED} of a newer sender's enum value. */
+    private static boolean isKnown(Object value) {
+        return !(value instanceof EnumValueDescriptor constant)
+                || constant.getType().findValueByNumber(constant.getNumber()) != null;
     }
 
     private static Object bound(FieldDescriptor field, Object value) {

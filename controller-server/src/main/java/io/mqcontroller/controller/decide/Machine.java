@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -37,6 +38,11 @@ public record Machine(List<String> hosts, List<String> sources) {
     public String name() {
         String first = hosts.isEmpty() ? "" : hosts.getFirst();
         return isIpv6(first) ? "[" + first + "]" : first;
+    }
+
+    /** This machine with the further names and addresses under which it is known. */
+    Machine withHostsOf(Machine same) {
+        return new Machine(Stream.concat(hosts.stream(), same.hosts.stream()).toList(), sources);
     }
 
     public Verdict isSameAs(Machine other) {

@@ -72,8 +72,13 @@ public record Quorum(List<Voter> voters, SortedMap<String, String> zones) {
         return hit(_ -> Verdict.YES);
     }
 
+    /** A voter on the machine contributes its addresses, which may prove that the other voters are elsewhere. */
     public Hit on(Machine machine) {
-        return hit(voter -> voter.machine().isSameAs(machine));
+        Machine located = voters.stream()
+                .map(Voter::machine)
+                .filter(known -> known.isSameAs(machine) == Verdict.YES)
+                .reduce(machine, Machine::withHostsOf);
+        return hit(voter -> voter.machine().isSameAs(located));
     }
 
     public Hit onMachineOf(Voter lost) {

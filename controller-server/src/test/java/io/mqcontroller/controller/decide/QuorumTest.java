@@ -6,9 +6,11 @@ import io.mqcontroller.controller.state.Survival.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @NullMarked
 class QuorumTest {
@@ -40,6 +42,21 @@ class QuorumTest {
     })
     void onlyAddressesProveWhereAControllerRuns(String controller, String broker, String source, Verdict same) {
         assertEquals(same, Machine.of(List.of(controller.split(" "))).isSameAs(Machine.ofBroker(broker, source)));
+    }
+
+    /** Debian resolves a machine's own name to 127.0.1.1, so a broker reaches the controller beside it from a loopback address. */
+    @ParameterizedTest
+    @ValueSource(strings = {"127.0.0.1", ""})
+    void aControllerOnABrokersMachineShowsThatTheOthersAreElsewhere(String source) {
+        List<Quorum.Voter> voters = IntStream.rangeClosed(1, 3)
+                .mapToObj(i ->
+                        new Quorum.Voter("n" + i, Machine.of(List.of("node" + i, "10.0.0." + i)), true, true, false))
+                .toList();
+        Quorum quorum = new Quorum(voters, new TreeMap<>());
+
+        assertEquals(new Quorum.Hit(List.of("n1"), List.of()), quorum.on(Machine.ofBroker("node1", source)));
+        assertEquals(
+                new Quorum.Hit(List.of(), List.of("n1", "n2", "n3")), quorum.on(Machine.ofBroker("node4", source)));
     }
 
     /** Each voter is Incoming, Outgoing or Both. A minus marks it as silent, an x as hit, and a question mark as possibly hit. */

@@ -55,6 +55,9 @@ public final class ControllerCodec {
     /** The request id of a frame that gets no response. The core never uses it. */
     private static final long UNANSWERED = ControllerConnection.PROOF - 1;
 
+    /** The request id of the announcement of a stop. It has its own, because a controller may reject an {@link #UNANSWERED} frame. */
+    static final long STOP = UNANSWERED - 1;
+
     /** A controller closes the connection when a heartbeat is too long. A status has this size only with an unusually long text. */
     private static final int MAX_STATUS_BYTES = FrameFormat.MAX_FIRST_PAYLOAD_BYTES / 4;
 
@@ -97,9 +100,9 @@ public final class ControllerCodec {
     }
 
     /** Announces a graceful stop. It has no epoch, so that it ends no lease. */
-    ClientFrame stops(long requestId, long brokerId) {
+    ClientFrame stops(long brokerId) {
         return ClientFrame.newBuilder()
-                .setRequestId(requestId)
+                .setRequestId(STOP)
                 .setBrokerEnded(BrokerEndedRequest.newBuilder()
                         .setGroup(group)
                         .setBrokerId(brokerId)

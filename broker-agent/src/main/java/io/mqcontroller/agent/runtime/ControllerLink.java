@@ -26,9 +26,6 @@ import java.util.function.Function;
  * On the agent's thread, but for {@link Incoming}.
  */
 final class ControllerLink implements AutoCloseable {
-    /** Number of the request that announces a stop; the core's numbers never get there. */
-    private static final long STOP = ControllerConnection.PROOF - 1;
-
     private final ControllerCodec codec;
     private final BrokerReplica replica;
     private final ControllerAccess access;
@@ -106,7 +103,7 @@ final class ControllerLink implements AutoCloseable {
 
     /** Tells the leader that the broker stops gracefully, for its events, and waits this long for the response. Any thread. */
     void announceStop(long brokerId, long waitMs) throws InterruptedException {
-        open.values().forEach(connection -> connection.send(codec.stops(STOP, brokerId)));
+        open.values().forEach(connection -> connection.send(codec.stops(brokerId)));
         if (!open.isEmpty()) {
             var _ = stopAnswered.await(waitMs, TimeUnit.MILLISECONDS);
         }
@@ -159,7 +156,7 @@ final class ControllerLink implements AutoCloseable {
                             "controller " + node + " rejects this broker's innerClientAuthenticationCredentials: "
                                     + frame.getStatus().getMessage());
                 }
-            } else if (frame.getRequestId() == STOP) {
+            } else if (frame.getRequestId() == ControllerCodec.STOP) {
                 stopAnswered.countDown();
             } else if (frame.getRequestId() != 0) {
                 if (frame.getHeartbeat().hasLogOrder()) {

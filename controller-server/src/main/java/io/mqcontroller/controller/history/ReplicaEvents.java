@@ -182,43 +182,39 @@ public final class ReplicaEvents {
         }
     }
 
+    /** This runs before a failover is proposed. It has no lambdas, because the first use of each would take about half a millisecond. */
     private void check(ReplicaKey key) {
         // The committed group, which matches the history.
-        Optional<BrokerGroup> group =
-                log.committed().metadata().group(key.group()).filter(found -> found.has(key.id()));
-        if (group.isEmpty()) {
+        Optional<BrokerGroup> group = log.committed().metadata().group(key.group());
+        if (group.isEmpty() || !group.get().has(key.id())) {
             states.remove(key);
         } else if (!liveness.isRestarting(key)) {
-            State state = stateOf(key);
-            observations
-                    .whyDown(key)
-                    .ifPresentOrElse(why -> checkDown(group.get(), key, state, why), () -> checkAlive(key, state));
+            Optional<Observation> why = observations.whyDown(key);
+            if (why.isPresent()) {
+                checkDown(group.get(), key, stateOf(key), why.get());
+            } else {
+                checkAlive(key, stateOf(key));
+            }
         }
     }
 
     private void checkDown(BrokerGroup group, ReplicaKey key, State state, Observation why) {
         long silentMs = liveness.silentMsOf(key.group(), key.id(), clock.nowMs());
         boolean heard = silentMs >= 0 && silentMs <= clock.nowMs() - leadsSinceMs;
-        List<Event> ofThisTerm = notes.history().of(key.group()).stream()
-                .filter(event -> event.getTerm() == log.term())
-                .toList();
         long sinceWallMs = heard ? clock.wallMs() - silentMs - IN_FLIGHT_MS : 0;
-        ofThisTerm.stream()
-                .filter(event -> event.getAtWallMs() >= sinceWallMs)
-                .forEach(event -> explain(event, key.id(), why));
-        state.unfitSinceMs = Long.MAX_VALUE;
-        if (state.reported.equals(DOWN)) {
-            return;
+        // A silent replica that was already out of the set when this term began has been down for long, or an earlier
+        // leader has counted it.
+        boolean news = heard || group.syncStateSet().contains(key.id());
+        for (Event event : notes.history().of(key.group())) {
+            if (event.getTerm() == log.term() && event.getAtWallMs() >= sinceWallMs) {
+                explain(event, key.id(), why);
+                news |= event.getSyncStateSetBeforeList().contains(key.id().value());
+            }
         }
-        // A replica that was already out of the set when this term began has been down for long, or an earlier leader
-        // has counted it.
-        if (!heard
-                && !group.syncStateSet().contains(key.id())
-                && ofThisTerm.stream()
-                        .noneMatch(event -> event.getSyncStateSetBeforeList()
-                                .contains(key.id().value()))) {
+        state.unfitSinceMs = Long.MAX_VALUE;
+        if (!news) {
             state.reported = DOWN;
-        } else {
+        } else if (!state.reported.equals(DOWN)) {
             report(key, state, DOWN, event(EventKind.REPLICA_DOWN, key).setObserved(why));
         }
     }

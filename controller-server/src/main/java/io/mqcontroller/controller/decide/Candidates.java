@@ -65,10 +65,15 @@ public final class Candidates {
 
     /** Whether this replica may win an open election. */
     boolean mayWin(BrokerId id) {
-        if (!isClean(id) || standing(id) == Standing.TAIL_IN_DOUBT && isShorterThanAnother(id)) {
+        if (!isClean(id) || hasRestartedShorter(id)) {
             return false;
         }
         return group.isMaster(id) || resuming().map(id::equals).orElse(true);
+    }
+
+    /** Whether the replica may have lost a tail in a restart, and a live member has a longer log. */
+    boolean hasRestartedShorter(BrokerId id) {
+        return standing(id) == Standing.TAIL_IN_DOUBT && isShorterThanAnother(id);
     }
 
     /**

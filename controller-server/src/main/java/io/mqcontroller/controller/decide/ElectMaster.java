@@ -151,6 +151,8 @@ public final class ElectMaster {
             BrokerGroup group, LivenessView live, ElectionPolicy policy, BrokerId heir) {
         BrokerId master = group.master().orElseThrow();
         return inSync(group, live, policy, heir)
+                // The master's report may have been delayed beyond a power cut of the heir.
+                .filter(_ -> !new Candidates(group, live).hasRestartedShorter(heir))
                 .map(choice -> elected(group, live, choice, ElectionReason.OPERATOR))
                 .or(() -> inSync(group, live, policy, master)
                         .map(choice -> elected(group, live, choice, ElectionReason.MASTER_RESIGNED)))

@@ -94,6 +94,23 @@ class SwitchOverTest {
     }
 
     @Test
+    void theMasterKeepsItsRoleIfTheTargetHasRestartedWithLessThanItWasHanded() {
+        group(2);
+        Agent target = members.get(1);
+        target.broker.maxOffset = 900;
+        master.broker.maxOffset = 900;
+        agents.pass(2_000);
+        Answer<Elected> answer = switchOver(2);
+        resignsFor(ordered());
+        master.broker.maxOffset = 1_000;
+        target.register().value();
+        target.beat();
+        master.beat();
+        isMaster(1);
+        assertEquals(Refusal.SWITCH_OVER_REFUSED, answer.refusal());
+    }
+
+    @Test
     void aSlaveIsToldNothing() {
         group(2);
         switchOver(2);

@@ -14,6 +14,7 @@ import io.mqcontroller.proto.controller.ReplicaHealth;
 import io.mqcontroller.proto.controller.SendCounts;
 import io.mqcontroller.proto.controller.SlaveLag;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -22,8 +23,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Tally {
     private final AgentStatuses agents;
-    private final int[] roles = new int[AgentRole.values().length];
-    private final int[] lagSources = new int[LagSource.values().length];
+    private final Map<AgentRole, Integer> roles = new EnumMap<>(AgentRole.class);
+    private final Map<LagSource, Integer> lagSources = new EnumMap<>(LagSource.class);
     private final Map<GroupKey, SendCounts> recentSends = new HashMap<>();
     private int replicas;
     private int alive;
@@ -72,7 +73,7 @@ final class Tally {
     private void add(BrokerGroup group, OfReplica replica, SlaveLag lag) {
         alive += replica.isAlive() ? 1 : 0;
         withoutMaster += group.isMaster(replica.id()) && !replica.isAlive() ? 1 : 0;
-        lagSources[lag.getSource().ordinal()]++;
+        lagSources.merge(lag.getSource(), 1, Integer::sum);
         // The lag of a slave that is copying is expected, and would hide that of the others.
         boolean copies = replica.state() == ReplicaState.COPYING;
         copying += copies ? 1 : 0;
@@ -80,7 +81,7 @@ final class Tally {
         longestLagBytes = Math.max(longestLagBytes, copies ? 0 : lag.hasBytes() ? lag.getBytes() : -1);
         if (replica.agent().isPresent()) {
             AgentRole role = replica.agent().get().role();
-            roles[role.ordinal()]++;
+            roles.merge(role, 1, Integer::sum);
             if (role == AgentRole.MASTER) {
                 long leaseMs = agents.leaseRemainingMs(new ReplicaKey(group.key(), replica.id()));
                 shortestLeaseMs = shortestLeaseMs < 0 ? leaseMs : Math.min(shortestLeaseMs, leaseMs);
@@ -112,11 +113,11 @@ final class Tally {
                 paused,
                 flapping,
                 smallestSet,
-                roles[AgentRole.MASTER.ordinal()],
-                roles[AgentRole.SLAVE.ordinal()],
-                roles[AgentRole.FENCED.ordinal()],
-                lagSources[LagSource.CONNECTED.ordinal()],
-                lagSources[LagSource.NOT_CONNECTED.ordinal()],
+                roles.getOrDefault(AgentRole.MASTER, 0),
+                roles.getOrDefault(AgentRole.SLAVE, 0),
+                roles.getOrDefault(AgentRole.FENCED, 0),
+                lagSources.getOrDefault(LagSource.CONNECTED, 0),
+                lagSources.getOrDefault(LagSource.NOT_CONNECTED, 0),
                 copying,
                 longestSilenceMs,
                 longestLagMs,

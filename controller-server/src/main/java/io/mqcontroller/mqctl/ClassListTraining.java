@@ -51,7 +51,7 @@ final class ClassListTraining {
             Renderer renderer = new Renderer(format, true);
             renderer.render(StatusCommand.report(status));
             renderer.render(GroupDescription.of(group()));
-            renderer.render(GroupReports.list(List.of(group())));
+            renderer.render(GroupReports.list(List.of(group())).table(GroupReports.table(List.of(group()))));
             renderer.render(EventReports.list(List.of(event()), true, ZoneId.systemDefault()));
         }
     }

@@ -3,6 +3,7 @@ package io.mqcontroller.wire.json;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.MapEntry;
 import com.google.protobuf.Message;
 import io.mqcontroller.proto.controller.GroupName;
@@ -45,17 +46,25 @@ public final class JsonView<M extends Message> {
     public static <M extends Message> JsonView<M> of(M type) {
         JsonView<M> view = new JsonView<>();
         for (FieldDescriptor field : type.getDescriptorForType().getFields()) {
-            Predicate<M> isEmpty = message ->
-                    field.isRepeated() ? message.getRepeatedFieldCount(field) == 0 : !message.hasField(field);
-            view.fields.put(
-                    field.getJsonName(),
-                    new Field<>(
-                            message -> field.hasPresence() && isEmpty.test(message)
-                                    ? null
-                                    : plain(field, message.getField(field)),
-                            isEmpty));
+            view.fields.put(field.getJsonName(), fieldOf(field));
         }
         return view;
+    }
+
+    /** Asks the descriptor only once, because that costs as much as reading the value. */
+    private static <M extends Message> Field<M> fieldOf(FieldDescriptor field) {
+        if (field.isRepeated()) {
+            return new Field<>(
+                    message -> plain(field, message.getField(field)),
+                    message -> message.getRepeatedFieldCount(field) == 0);
+        }
+        boolean optional = field.hasPresence();
+        boolean scalar = field.getJavaType() != JavaType.MESSAGE && field.getJavaType() != JavaType.ENUM;
+        Function<M, Object> value =
+                scalar ? message -> message.getField(field) : message -> plain(field, message.getField(field));
+        return new Field<>(
+                message -> optional && !message.hasField(field) ? null : value.apply(message),
+                message -> !message.hasField(field));
     }
 
     private static Object plain(FieldDescriptor field, Object value) {

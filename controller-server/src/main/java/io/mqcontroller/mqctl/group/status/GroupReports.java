@@ -71,7 +71,13 @@ public final class GroupReports {
                 + ", after unconsumed messages that consumers would skip";
     }
 
+    /** Has only the fields, because JSON and YAML need no table. */
     public static Report list(List<GroupStatus> groups) {
+        return new Report("Groups")
+                .field("groups", Fields.lazily(groups, group -> withDifferingSettings(GroupJson.listed(group), group)));
+    }
+
+    public static Table table(List<GroupStatus> groups) {
         Table table = new Table(
                         "CLUSTER",
                         "GROUP",
@@ -111,9 +117,7 @@ public final class GroupReports {
                     group.hasProblem() ? Problems.since(group.getProblem().getSinceWallMs()) : Table.NOTHING,
                     problem(group));
         }
-        return new Report("Groups")
-                .field("groups", Fields.lazily(groups, group -> withDifferingSettings(GroupJson.listed(group), group)))
-                .table(table);
+        return table;
     }
 
     /** People read the console's word, which also covers losses and pauses. Scripts get the state of the replicas. */

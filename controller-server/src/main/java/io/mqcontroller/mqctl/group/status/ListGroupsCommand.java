@@ -39,6 +39,9 @@ public final class ListGroupsCommand extends SessionCommand {
                 .sorted(order().comparator())
                 .toList();
         Report report = shown.isEmpty() ? none(all.size()) : GroupReports.list(shown);
+        if (session().isForPeople() || session().isForScripts()) {
+            report.table(GroupReports.table(shown));
+        }
         if (!troubled && session().isForPeople()) {
             listing.getUnregisteredList().forEach(lifecycle -> report.line(Phases.line(lifecycle)));
         }

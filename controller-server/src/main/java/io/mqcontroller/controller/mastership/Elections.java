@@ -2,7 +2,6 @@ package io.mqcontroller.controller.mastership;
 
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerObserver;
-import io.mqcontroller.controller.api.Flapping;
 import io.mqcontroller.controller.decide.Candidates;
 import io.mqcontroller.controller.decide.Decision;
 import io.mqcontroller.controller.decide.ElectMaster;
@@ -25,6 +24,7 @@ import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.proto.controller.Event;
+import io.mqcontroller.proto.controller.Flapping;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -309,7 +309,7 @@ public final class Elections implements LeaderTask {
 
     /** A master that has restarted or returned its lease accepts no more writes, so it is never waited for. */
     private long backoffLeftMs(BrokerGroup group) {
-        long backoffMs = brake.of(group.key()).backoffMs();
+        long backoffMs = brake.of(group.key()).getBackoffMs();
         if (backoffMs == 0
                 || group.masterReplica()
                         .map(master -> master.mark().hasRestarted())

@@ -1,6 +1,5 @@
 package io.mqcontroller.controller.mastership;
 
-import io.mqcontroller.controller.api.Flapping;
 import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
@@ -9,6 +8,7 @@ import io.mqcontroller.controller.state.ElectionReason;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.Replica;
+import io.mqcontroller.proto.controller.Flapping;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -22,6 +22,9 @@ import java.util.Map;
  * <p>Every member counts from the committed records, because an overloaded cluster also changes its leader often.
  */
 public final class FlappingBrake {
+    public static final long WINDOW_MS = 600_000;
+
+    private static final int THRESHOLD = 3;
     private static final long FIRST_BACKOFF_MS = 2_000;
     private static final int MAX_REMEMBERED = 32;
 
@@ -73,11 +76,16 @@ public final class FlappingBrake {
     public Flapping of(GroupKey group) {
         Deque<Deposed> known = recent.get(group);
         if (known == null) {
-            return Flapping.NONE;
+            return Flapping.getDefaultInstance();
         }
         List<Deposed> counted = known.stream().filter(this::isRecent).toList();
-        long excess = counted.stream().filter(deposed -> !deposed.restarted).count() - Flapping.THRESHOLD;
-        return new Flapping(counted.size(), excess < 0 ? 0 : Math.min(maxBackoffMs, FIRST_BACKOFF_MS << excess));
+        long excess = counted.stream().filter(deposed -> !deposed.restarted).count() - THRESHOLD;
+        return Flapping.newBuilder()
+                .setElections(counted.size())
+                .setWindowMs(WINDOW_MS)
+                .setFlapping(counted.size() >= THRESHOLD)
+                .setBackoffMs(excess < 0 ? 0 : Math.min(maxBackoffMs, FIRST_BACKOFF_MS << excess))
+                .build();
     }
 
     /** Forgets the groups without a recent election. */
@@ -86,6 +94,6 @@ public final class FlappingBrake {
     }
 
     private boolean isRecent(Deposed deposed) {
-        return clock.nowMs() - deposed.atMs < Flapping.WINDOW_MS;
+        return clock.nowMs() - deposed.atMs < WINDOW_MS;
     }
 }

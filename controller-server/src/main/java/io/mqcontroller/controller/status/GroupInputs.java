@@ -1,6 +1,5 @@
 package io.mqcontroller.controller.status;
 
-import io.mqcontroller.controller.api.Flapping;
 import io.mqcontroller.controller.decide.ElectionPolicy;
 import io.mqcontroller.controller.decide.GroupAssessment.Finding;
 import io.mqcontroller.controller.decide.Quorum;
@@ -15,6 +14,7 @@ import io.mqcontroller.controller.state.Lifecycle;
 import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.ReplicaState;
 import io.mqcontroller.controller.state.Unfitness;
+import io.mqcontroller.proto.controller.Flapping;
 import io.mqcontroller.proto.controller.SlaveLag;
 import java.util.List;
 import java.util.Optional;

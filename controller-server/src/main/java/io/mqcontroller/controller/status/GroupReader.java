@@ -1,6 +1,5 @@
 package io.mqcontroller.controller.status;
 
-import io.mqcontroller.controller.api.Flapping;
 import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.decide.Quorum;
 import io.mqcontroller.controller.liveness.AgentCondition;
@@ -26,6 +25,7 @@ import io.mqcontroller.controller.status.GroupInputs.Link;
 import io.mqcontroller.controller.status.GroupInputs.OfReplica;
 import io.mqcontroller.controller.status.GroupInputs.Particulars;
 import io.mqcontroller.proto.controller.AgentStatus;
+import io.mqcontroller.proto.controller.Flapping;
 import io.mqcontroller.proto.controller.LagSource;
 import io.mqcontroller.proto.controller.SlaveLag;
 import io.mqcontroller.proto.controller.SlaveStatus;
@@ -175,7 +175,7 @@ public final class GroupReader {
                 // The assessment goes by the speculative pause too.
                 log.speculative().pauseOf(group),
                 state.lifecycleOf(group.key()),
-                cluster.leading() ? elections.flappingOf(group.key()) : Flapping.NONE,
+                cluster.leading() ? elections.flappingOf(group.key()) : Flapping.getDefaultInstance(),
                 switchOvers.targetOf(group.key()),
                 List.copyOf(replicas),
                 List.copyOf(particulars),

@@ -1,6 +1,5 @@
 package io.mqcontroller.controller.status;
 
-import io.mqcontroller.controller.api.Flapping;
 import io.mqcontroller.controller.decide.Machine;
 import io.mqcontroller.controller.decide.Quorum;
 import io.mqcontroller.controller.state.BrokerGroup;
@@ -10,6 +9,7 @@ import io.mqcontroller.controller.state.Lifecycle;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.controller.status.GroupInputs.OfReplica;
+import io.mqcontroller.proto.controller.Flapping;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -174,8 +174,8 @@ public final class GroupStatusBuilder {
         group.losses().forEach(loss -> status.addLosses(StateMessages.of(loss)));
         LossTotal.of(group.losses()).map(StateMessages::of).ifPresent(status::setLost);
         inputs.pause().ifPresent(pause -> status.setPause(shared(StateMessages.of(pause))));
-        if (inputs.flapping().elections() > 0) {
-            status.setFlapping(shared(StateMessages.of(inputs.flapping())));
+        if (inputs.flapping().getElections() > 0) {
+            status.setFlapping(shared(inputs.flapping()));
         }
         if (inputs.lifecycle().phase() != Lifecycle.Phase.SERVING) {
             status.setLifecycle(StateMessages.of(group.key(), inputs.lifecycle()));

@@ -1,6 +1,5 @@
 package io.mqcontroller.controller.status;
 
-import io.mqcontroller.controller.api.Flapping;
 import io.mqcontroller.controller.decide.RiskKind;
 import io.mqcontroller.controller.liveness.AgentCondition;
 import io.mqcontroller.controller.liveness.AgentStatuses;
@@ -10,6 +9,7 @@ import io.mqcontroller.controller.state.Lifecycle;
 import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.controller.status.GroupInputs.OfReplica;
 import io.mqcontroller.proto.controller.DurabilitySettings;
+import io.mqcontroller.proto.controller.Flapping;
 import io.mqcontroller.proto.controller.Risk;
 import io.mqcontroller.proto.controller.Survival;
 import io.mqcontroller.shared.broker.ClientSettings;
@@ -332,22 +332,22 @@ final class RiskRules {
 
     private void flapping() {
         Flapping flapping = inputs.flapping();
-        if (flapping.isFlapping()) {
-            long minutes = Duration.ofMillis(Flapping.WINDOW_MS).toMinutes();
+        if (flapping.getFlapping()) {
+            long minutes = Duration.ofMillis(flapping.getWindowMs()).toMinutes();
             add(
                     RiskKind.FLAPPING,
-                    "the master was lost " + flapping.elections() + " times within "
+                    "the master was lost " + flapping.getElections() + " times within "
                             + minutes + " minutes"
-                            + (flapping.backoffMs() == 0
+                            + (flapping.getBackoffMs() == 0
                                     ? ""
-                                    : "; a late master now gets " + flapping.backoffMs() + " ms more"),
+                                    : "; a late master now gets " + flapping.getBackoffMs() + " ms more"),
                     "mqctl events shows the causes; see docs/runbooks/MastersChangeOften.md",
                     "elections",
-                    flapping.elections(),
+                    flapping.getElections(),
                     "minutes",
                     minutes,
                     "backoffMs",
-                    flapping.backoffMs());
+                    flapping.getBackoffMs());
         }
     }
 

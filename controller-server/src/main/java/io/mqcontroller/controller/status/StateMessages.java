@@ -1,6 +1,5 @@
 package io.mqcontroller.controller.status;
 
-import io.mqcontroller.controller.api.Flapping;
 import io.mqcontroller.controller.api.WaitingHost;
 import io.mqcontroller.controller.replication.LossCodec;
 import io.mqcontroller.controller.state.BrokerId;
@@ -84,15 +83,6 @@ public final class StateMessages {
                 .setBytes(total.bytes())
                 .setSinceWallMs(total.sinceWallMs());
         return (total.complete() ? message.setMessages(total.messages()) : message).build();
-    }
-
-    public static io.mqcontroller.proto.controller.Flapping of(Flapping flapping) {
-        return io.mqcontroller.proto.controller.Flapping.newBuilder()
-                .setElections(flapping.elections())
-                .setWindowMs(Flapping.WINDOW_MS)
-                .setFlapping(flapping.isFlapping())
-                .setBackoffMs(flapping.backoffMs())
-                .build();
     }
 
     static GroupLifecycle of(GroupKey key, Lifecycle lifecycle) {

@@ -54,7 +54,7 @@ final class Tally {
         mixed += group.isMixed() ? 1 : 0;
         withoutMaster += group.everElected() && group.master().isEmpty() ? 1 : 0;
         paused += inputs.pause().isPresent() ? 1 : 0;
-        flapping += inputs.flapping().isFlapping() ? 1 : 0;
+        flapping += inputs.flapping().getFlapping() ? 1 : 0;
         longestSilenceMs = Math.max(longestSilenceMs, reading.longestSilenceMs());
         int size = group.syncStateSet().members().size();
         if (group.master().isPresent() && (size > 1 || !inputs.cluster().expectsOneReplica(group.key()))) {

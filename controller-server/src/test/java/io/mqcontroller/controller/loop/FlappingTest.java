@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.controller.api.Flapping;
 import io.mqcontroller.controller.loop.Agents.Agent;
+import io.mqcontroller.controller.mastership.FlappingBrake;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.Explanation;
-import io.mqcontroller.controller.status.StateMessages;
+import io.mqcontroller.proto.controller.Flapping;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -61,8 +61,8 @@ class FlappingTest {
         assertEquals(1, h.master("g"));
         h.follow(CoreHarness.OTHER);
         h.lead(2);
-        assertEquals(StateMessages.of(new Flapping(4, 4_000)), h.details("g").getFlapping());
-        agents.pass(Flapping.WINDOW_MS);
+        assertEquals(flapping(4, 4_000), h.details("g").getFlapping());
+        agents.pass(FlappingBrake.WINDOW_MS);
         assertFalse(h.details("g").hasFlapping());
     }
 
@@ -101,7 +101,7 @@ class FlappingTest {
     @Test
     void realCrashesAddNoBackoff() {
         failOverThreeTimes(true);
-        assertEquals(StateMessages.of(new Flapping(3, 0)), h.details("g").getFlapping());
+        assertEquals(flapping(3, 0), h.details("g").getFlapping());
     }
 
     @Test
@@ -112,5 +112,14 @@ class FlappingTest {
         next.deliver(new ControllerEvent.Committed(h.raft.log));
         next.lead(2);
         assertFalse(next.details("g").hasFlapping());
+    }
+
+    private static Flapping flapping(int elections, long backoffMs) {
+        return Flapping.newBuilder()
+                .setElections(elections)
+                .setWindowMs(600_000)
+                .setFlapping(true)
+                .setBackoffMs(backoffMs)
+                .build();
     }
 }

@@ -50,18 +50,22 @@ public final class Renderer {
         try {
             switch (format) {
                 case json -> {
-                    try (JsonGenerator json = Json.FACTORY.createGenerator(new Json(), out)) {
-                        Fields.write(json, report.fields());
-                    }
+                    writeFields(report, Json.FACTORY.createGenerator(new Json(), out));
                     out.write('\n');
                 }
-                case yaml -> YamlOutput.write(out, report.fields(), "");
+                case yaml -> writeFields(report, YamlOutput.generator(out));
                 case table -> out.write(forPeople(report));
                 case plain -> out.write(plain(report));
             }
             out.flush();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void writeFields(Report report, JsonGenerator generator) {
+        try (generator) {
+            Fields.write(generator, report.fields());
         }
     }
 

@@ -1,89 +1,59 @@
 package io.mqcontroller.mqctl.report;
 
+import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.Writer;
-import java.util.Collection;
-import java.util.HexFormat;
-import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.dataformat.yaml.YAMLFactory;
+import tools.jackson.dataformat.yaml.YAMLWriteFeature;
+import tools.jackson.dataformat.yaml.util.StringQuotingChecker;
 
-/**
- * Writes the fields of a report as YAML in block style. It quotes every string, so that no reader takes one for a boolean, a number or a
- * time. A general emitter analyzes each scalar to choose its style, which makes a list of 10,000 groups three times as slow.
- */
+/** Creates YAML generators that quote every string, so that no reader takes one for a boolean, a number or a time. */
 @NullMarked
 final class YamlOutput {
-    /** A word, except those that YAML 1.1 reads as a boolean or as null. */
-    private static final Pattern PLAIN_NAME =
-            Pattern.compile("(?!(?i:y|n|yes|no|on|off|true|false|null)$)[A-Za-z][\\w.-]*");
-
-    /** YAML limits a name without the indicator "?" to 1,024 characters. */
-    private static final int MAX_IMPLICIT_NAME = 1_000;
+    private static final YAMLFactory FACTORY = YAMLFactory.builder()
+            .stringQuotingChecker(new OnlyWordsUnquoted())
+            .enable(YAMLWriteFeature.INDENT_ARRAYS_WITH_INDICATOR)
+            .disable(YAMLWriteFeature.WRITE_DOC_START_MARKER, YAMLWriteFeature.SPLIT_LINES)
+            .build();
 
     private YamlOutput() {}
 
-    /** @param indent of all lines but the first, which the caller has begun */
-    static void write(Writer out, @Nullable Object value, String indent) throws IOException {
-        String before = "";
-        String deeper = isBlock(value) ? indent + "  " : indent;
-        switch (value) {
-            case Map<?, ?> fields
-            when !fields.isEmpty() -> {
-                for (Map.Entry<?, ?> field : fields.entrySet()) {
-                    out.append(before).append(name(field.getKey().toString(), indent));
-                    out.append(isBlock(field.getValue()) ? ":\n" + deeper : ": ");
-                    write(out, field.getValue(), deeper);
-                    before = indent;
-                }
-            }
-            case Collection<?> elements
-            when !elements.isEmpty() -> {
-                for (Object element : elements) {
-                    write(out.append(before).append("- "), element, deeper);
-                    before = indent;
-                }
-            }
-            case Map<?, ?> _ -> out.append("{}\n");
-            case Collection<?> _ -> out.append("[]\n");
-            case null -> out.append("null\n");
-            case Boolean _, Number _ -> out.append(value.toString()).append('\n');
-            default -> out.append(quoted(value.toString())).append('\n');
+    /** Closing the generator leaves {@code out} open. */
+    static JsonGenerator generator(Writer out) {
+        return FACTORY.createGenerator(ObjectWriteContext.empty(), new BufferedWriter(new SeparatorsEscaped(out)));
+    }
+
+    /** Jackson leaves some names unquoted that YAML 1.1 misreads, such as the merge key {@code <<}. */
+    private static final class OnlyWordsUnquoted extends StringQuotingChecker.Default {
+        private static final Pattern WORD = Pattern.compile("[\\w.-]+");
+
+        @Override
+        public boolean needToQuoteName(String name) {
+            return !WORD.matcher(name).matches() || super.needToQuoteName(name);
         }
     }
 
-    private static boolean isBlock(@Nullable Object value) {
-        return (value instanceof Map<?, ?> fields && !fields.isEmpty())
-                || (value instanceof Collection<?> elements && !elements.isEmpty());
-    }
+    /** Jackson leaves the Unicode separators unescaped, which end a line in YAML 1.1. They occur only within quotes. */
+    private static final class SeparatorsEscaped extends Writer {
+        private final Writer out;
 
-    private static String name(String name, String indent) {
-        String written = PLAIN_NAME.matcher(name).matches() ? name : quoted(name);
-        return written.length() > MAX_IMPLICIT_NAME ? "? " + written + "\n" + indent : written;
-    }
+        SeparatorsEscaped(Writer out) {
+            this.out = out;
+        }
 
-    /** Escapes what YAML forbids in a stream, and what ends a line in YAML 1.1. */
-    private static String quoted(String text) {
-        StringBuilder quoted = new StringBuilder("\"");
-        text.codePoints().forEach(c -> {
-            switch (c) {
-                case '"', '\\' -> quoted.append('\\').appendCodePoint(c);
-                case '\n' -> quoted.append("\\n");
-                default ->
-                    quoted.append(
-                            isPrintable(c)
-                                    ? Character.toString(c)
-                                    : "\\u" + HexFormat.of().toHexDigits((char) c));
-            }
-        });
-        return quoted.append('"').toString();
-    }
+        @Override
+        public void write(char[] text, int offset, int length) throws IOException {
+            out.write(new String(text, offset, length).replace("\u2028", "\\L").replace("\u2029", "\\P"));
+        }
 
-    private static boolean isPrintable(int c) {
-        return switch (c) {
-            case 0x2028, 0x2029, 0xfeff, 0xfffe, 0xffff -> false;
-            default -> !Character.isISOControl(c) && Character.getType(c) != Character.SURROGATE;
-        };
+        @Override
+        public void flush() {}
+
+        @Override
+        public void close() {}
     }
 }

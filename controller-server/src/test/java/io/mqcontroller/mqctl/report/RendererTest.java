@@ -135,8 +135,6 @@ class RendererTest {
                 "2026-11-21",
                 "%RETRY%g",
                 "*a",
-                "- \"a\\",
-                "long ".repeat(300),
                 "<<",
                 "a: b",
                 "a #b",

@@ -3,6 +3,7 @@ package io.mqcontroller.screens;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -12,7 +13,7 @@ final class Claims {
     static final String CLUSTER = "the cluster";
 
     /** By subject and fact, then by value: the sources. */
-    private final SortedMap<String, SortedMap<String, TreeSet<String>>> sources = new TreeMap<>();
+    private final SortedMap<String, SortedMap<String, SortedSet<String>>> sources = new TreeMap<>();
 
     /** Records the claims of one source about one subject. */
     final class About {
@@ -45,13 +46,13 @@ final class Claims {
     List<String> unconfirmed() {
         return describe(sources.entrySet().stream()
                 .filter(fact -> fact.getValue().values().stream()
-                                .mapToInt(TreeSet::size)
+                                .mapToInt(SortedSet::size)
                                 .sum()
                         == 1)
                 .toList());
     }
 
-    private static List<String> describe(List<Map.Entry<String, SortedMap<String, TreeSet<String>>>> facts) {
+    private static List<String> describe(List<Map.Entry<String, SortedMap<String, SortedSet<String>>>> facts) {
         return facts.stream()
                 .map(fact -> "\n" + fact.getKey() + " " + fact.getValue())
                 .toList();

@@ -136,7 +136,7 @@ final class ScriptedGroup {
 
     /** Lets both slaves report that they have truncated the same messages. */
     void loseMessages() {
-        lostMessages = 1 + random.nextInt(900);
+        lostMessages = 1L + random.nextInt(900);
         problems.add("MESSAGES_LOST");
         for (ScriptedBroker slave : slaves()) {
             report(slave, """

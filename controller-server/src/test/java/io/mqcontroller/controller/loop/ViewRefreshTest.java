@@ -13,6 +13,7 @@ import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.SlaveLag;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -134,7 +135,10 @@ class ViewRefreshTest {
         assertSame(before.groups(), after.groups());
         assertSame(before.summary(), after.summary());
         assertEquals(700, exactLag().getBytes());
-        assertEquals(700, after.recentSends().get(CoreHarness.key("g")).getAcknowledged());
+        assertEquals(
+                700,
+                Objects.requireNonNull(after.recentSends().get(CoreHarness.key("g")))
+                        .getAcknowledged());
         assertSame(h.status("g").getSurvives(0), h.status("other").getSurvives(0));
     }
 

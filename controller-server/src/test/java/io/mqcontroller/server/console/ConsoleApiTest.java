@@ -102,7 +102,7 @@ class ConsoleApiTest {
                     1, browser.get("state?after=" + other).data().get("groups").size(), other);
         }
 
-        cluster.term++;
+        cluster.term = 8;
         assertTrue(browser.poll().get("whole").asBoolean(), "another leadership");
 
         cluster.change(groups -> {

@@ -1,7 +1,6 @@
 package io.mqcontroller.it.scenario.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.SimulatedGroup;

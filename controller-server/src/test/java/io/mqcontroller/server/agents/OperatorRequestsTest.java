@@ -67,7 +67,7 @@ class OperatorRequestsTest {
                 OptionalLong.of(1024));
 
         NodeStatusReply told = ask(NODE_STATUS).getOperator().getNodeStatus();
-        assertEquals("UNKNOWN", told.getProblems().getCode());
+        assertEquals("NO_LEADER", told.getProblems().getCode());
         assertTrue(told.getWallMs() > 0);
         assertEquals(
                 expectedStatus().toBuilder()

@@ -136,8 +136,8 @@ public final class Settings {
             ValueType.path("a file"),
             "",
             LOCAL,
-            "File with the output of bin/mqcontroller --hash-password. The password permits switchovers, drains"
-                    + " and elections in the console.");
+            "File with the output of bin/mqcontroller --hash-password. The password permits the console's actions,"
+                    + " such as switchovers and drains.");
     public static final Setting<TlsSettings.Mode> HTTP_TLS = KEYS.add(
             "httpTlsMode",
             ValueType.oneOf(TlsSettings.Mode.class),

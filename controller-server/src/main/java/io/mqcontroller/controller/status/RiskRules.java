@@ -176,8 +176,8 @@ final class RiskRules {
     private void durability(List<Survival> survives) {
         // A shared machine is a risk of its own.
         List<Survival> weak = survives.stream()
-                .filter(survival -> !survival.getVerdict().equals("YES"))
-                .filter(survival -> !survival.getObstaclesList().equals(List.of("SAME_HOST")))
+                .filter(survival -> !survival.getMessages().getVerdict().equals("YES"))
+                .filter(survival -> !survival.getMessages().getObstaclesList().equals(List.of("SAME_HOST")))
                 .toList();
         if (!weak.isEmpty()) {
             List<String> settings = weak.stream()
@@ -191,7 +191,7 @@ final class RiskRules {
                                     + survival.getFailure()
                                             .toLowerCase(Locale.ROOT)
                                             .replace('_', ' '))
-                            .collect(Collectors.joining(", ", "may not survive ", "")),
+                            .collect(Collectors.joining(", ", "may lose messages after ", "")),
                     settings.isEmpty() ? "mqctl group describe GROUP gives the reasons" : advice(settings),
                     "failures",
                     weak.stream().map(Survival::getFailure).collect(Collectors.joining(",")),

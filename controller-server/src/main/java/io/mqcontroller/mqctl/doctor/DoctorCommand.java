@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
             "Checks controllers, groups, versions, clocks, configuration, certificates, disks and limits, and suggests a"
                     + " fix for each problem.",
             "Warns of unsafe, misspelt or differing settings, replicas on one host, missing authentication or TLS, risky clients,"
-                    + " forgotten drains and flapping.",
+                    + " forgotten drains, flapping, companions that are not ready, and failures that would lose messages or stop writes.",
             "Exit codes: 0 no problem was found, 1 action is needed."
         })
 public final class DoctorCommand extends SessionCommand {

@@ -36,7 +36,7 @@ final class GroupFindings {
         boolean keepsMessages = SurvivalQuestion.MESSAGES.isYesFor(group);
         for (Risk risk : group.getRisksList()) {
             // The answer below says the same as this risk, with the reasons.
-            if (keepsMessages || !risk.getCode().equals(WEAK)) {
+            if (!risk.getCode().equals(WEAK)) {
                 add(group, risk.getCode(), findingOf(risk));
             }
         }

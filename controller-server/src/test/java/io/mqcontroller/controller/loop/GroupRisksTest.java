@@ -128,6 +128,19 @@ class GroupRisksTest {
     }
 
     @Test
+    void aLostZoneThatOnlyStopsWritesIsNoRiskToMessages() {
+        startSafeGroup("10.0.0.1", "10.0.0.2");
+        for (int id = 1; id <= 2; id++) {
+            String zone = "zone-" + id;
+            report(id, status -> status.setZone(zone));
+            configure(id, settings -> settings.setMinInSyncReplicas(2));
+        }
+        assertEquals(
+                "NO", h.details("g").getSurvivesList().getLast().getWrites().getVerdict());
+        assertEquals(List.of(), warnings());
+    }
+
+    @Test
     void unknownDurabilityIsARisk() {
         h.group("g", 2);
         assertTrue(warnings().contains("WEAK_DURABILITY"), warnings()::toString);
@@ -196,7 +209,8 @@ class GroupRisksTest {
                         "UNTESTED_RELEASE"),
                 warnings());
         assertEquals(
-                "may not survive a power cut", risk(RiskKind.WEAK_DURABILITY).getText());
+                "may lose messages after a power cut",
+                risk(RiskKind.WEAK_DURABILITY).getText());
         assertTrue(risk(RiskKind.WEAK_DURABILITY)
                 .getRemedy()
                 .startsWith("set flushDiskType = SYNC_FLUSH (in broker.conf, then mqctl roll)"));

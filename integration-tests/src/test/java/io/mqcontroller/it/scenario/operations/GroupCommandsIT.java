@@ -227,7 +227,8 @@ class GroupCommandsIT {
         }
         assertHas(files.getOrDefault(folderOf(slave) + "missing.txt", ""), "did not respond|is down or hangs");
         assertTrue(files.containsKey(folderOf(master) + "threads.txt"));
-        cluster.servers().awaitAllInSync();
+        // A slave is in sync before it is fit again, and the next tests need a successor.
+        group(0, "check new --wait 60s");
     }
 
     private static String folderOf(Broker broker) {

@@ -57,7 +57,7 @@ class UntrustedHostIT {
      * and a response to no request.
      */
     private static final Set<String> WITHOUT_EFFECT =
-            Set.of("apply_broker_id", "1013", "904", "starting", "truncation");
+            Set.of("apply_broker_id", "1013", "904", "starting", "relayed");
 
     private final Network network = Network.open();
     private final Path folder;

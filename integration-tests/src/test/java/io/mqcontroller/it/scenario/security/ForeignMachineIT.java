@@ -308,7 +308,8 @@ class ForeignMachineIT {
                 mqctl(stranger(), "debug", "bundle", "--to", bundle.toString()).errors());
         try (ZipFile zip = new ZipFile(bundle.toFile())) {
             assertEquals(
-                    List.of("missing.txt", "missing.txt", "missing.txt"),
+                    // One for each controller, and one for the brokers.
+                    List.of("missing.txt", "missing.txt", "missing.txt", "missing.txt"),
                     zip.stream()
                             .map(entry -> Path.of(entry.getName()))
                             .filter(name -> name.getNameCount() > 1)

@@ -217,8 +217,10 @@ class GroupCommandsIT {
                 "cannot put Message\\{ \\(not shown");
         assertHas(files.getOrDefault("doctor.txt", ""), "controllers");
         files.forEach((name, text) -> assertTrue(secrets.stream().noneMatch(text::contains), name + " has a secret"));
+    }
 
-        Broker slave = cluster.slaves().getFirst();
+    private void assertBundleReportsFrozen(Broker slave) throws IOException {
+        Map<String, String> files;
         slave.process().freeze();
         try {
             files = bundle("frozen.zip");
@@ -226,9 +228,7 @@ class GroupCommandsIT {
             slave.process().thaw();
         }
         assertHas(files.getOrDefault(folderOf(slave) + "missing.txt", ""), "did not respond|is down or hangs");
-        assertTrue(files.containsKey(folderOf(master) + "threads.txt"));
-        // A slave is in sync before it is fit again, and the next tests need a successor.
-        group(0, "check new --wait 60s");
+        assertTrue(files.containsKey(folderOf(cluster.servers().master()) + "threads.txt"));
     }
 
     private static String folderOf(Broker broker) {
@@ -247,11 +247,12 @@ class GroupCommandsIT {
         return files;
     }
 
-    /** It runs late, because a broker starts at most one companion a minute. */
+    /** It runs late, because a broker starts at most one companion a minute, and a thawed slave is briefly unfit for "group add". */
     @Test
     @Order(3)
-    void aCompanionThatHangsOrIsKilledIsReportedUntilTheNextIsReady() throws Exception {
+    void aFrozenSlaveAndACompanionThatHangsOrIsKilledAreReported() throws Exception {
         Broker slave = cluster.slaves().getFirst();
+        assertBundleReportsFrozen(slave);
         awaitCompanion(slave, "ready");
         ProcessHandle companion = slave.processes().getLast();
 
@@ -266,6 +267,7 @@ class GroupCommandsIT {
         assertTrue(companion.destroyForcibly());
         awaitCompanion(slave, "ready");
         assertNotEquals(companion, slave.processes().getLast());
+        group(0, "check new --wait 60s");
     }
 
     private void awaitCompanion(Broker broker, String state) {

@@ -56,8 +56,7 @@ class UntrustedHostIT {
      * These get no rejection, and must change nothing: an application for an id that is taken, two reports whose sender reads no response,
      * and a response to no request.
      */
-    private static final Set<String> WITHOUT_EFFECT =
-            Set.of("apply_broker_id", "1013", "904", "starting", "relayed");
+    private static final Set<String> WITHOUT_EFFECT = Set.of("apply_broker_id", "1013", "904", "starting", "relayed");
 
     private final Network network = Network.open();
     private final Path folder;

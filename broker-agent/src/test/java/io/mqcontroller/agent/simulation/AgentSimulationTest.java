@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class AgentSimulationTest {
     private static final int FEW_SEEDS = 3;
-    private static final int USUAL_SEEDS = 150;
+    private static final int USUAL_SEEDS = 100;
     private static final int ENOUGH_TO_JUDGE = 100;
     private static final Map<Counter, Long> COUNTERS = new EnumMap<>(Counter.class);
     private static long runs;

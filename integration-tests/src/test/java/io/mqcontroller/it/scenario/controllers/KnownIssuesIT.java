@@ -27,13 +27,11 @@ import java.util.Set;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** What goes wrong with the existing controllers, played with simulated brokers over the wire. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("extended")
 class KnownIssuesIT {
     private static final String CLUSTER = SimulatedGroup.CLUSTER;
 

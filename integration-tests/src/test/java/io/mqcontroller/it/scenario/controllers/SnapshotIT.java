@@ -17,12 +17,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster whose controllers lose all their stores is made anew from a file that an operator kept. */
-@Tag("extended")
 class SnapshotIT {
 
     private static final long AWAIT_S = 60;

@@ -17,9 +17,12 @@ final class CommandTree {
 
     /**
      * Adds the command that the words begin with, after the options of {@code parent}. If they name none, it adds all commands, for
-     * the help and for the suggestions of an error message.
+     * the help and for the suggestions of an error message. The version needs none.
      */
     static void add(CommandLine parent, List<Class<?>> commands, List<String> words) {
+        if (words.size() == 1 && isVersionOption(parent, words.getFirst())) {
+            return;
+        }
         List<String> rest = afterOptions(parent, words);
         List<Class<?>> named = commands.stream()
                 .filter(command ->
@@ -35,6 +38,11 @@ final class CommandTree {
                         named.isEmpty() ? List.of() : rest.subList(1, rest.size()));
             }
         }
+    }
+
+    private static boolean isVersionOption(CommandLine parent, String word) {
+        OptionSpec option = parent.getCommandSpec().optionsMap().get(word);
+        return option != null && option.versionHelp();
     }
 
     private static String nameOf(Class<?> command) {

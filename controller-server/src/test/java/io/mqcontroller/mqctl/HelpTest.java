@@ -39,6 +39,7 @@ class HelpTest {
     @Test
     void onlyTheNamedCommandIsBuilt() {
         assertEquals(List.of("status"), commandsFor("status --help"));
+        assertEquals(List.of(), commandsFor("--version"));
         assertEquals(List.of("health"), commandsFor("--context status --headers --timeout=1s health"));
         assertEquals(List.of("group", "describe"), commandsFor("group -o json describe list"));
     }

@@ -14,7 +14,7 @@ import java.util.OptionalLong;
 
 /**
  * Memory that a broker shares with its companion. There the companion sees that the broker runs, and ends its write permit while it
- * stands still: a process that stands still can't be told anything, but it finds this when it goes on. The broker sees there
+ * hangs: a hung process receives no message, but it reads this memory when it resumes. The broker sees there
  * whether the companion is ready.
  */
 public final class Pulse {

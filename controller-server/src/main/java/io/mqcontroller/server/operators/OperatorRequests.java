@@ -193,7 +193,7 @@ public final class OperatorRequests {
                         .orElseGet(Replies::notLeader));
     }
 
-    /** Serves what a follower passes on. Only the leader does, and only the reads that {@code through_any} allows. */
+    /** Serves what a follower forwards. Only the leader does, and only the reads that {@code through_any} allows. */
     public CompletionStage<MemberResponse> serveFollower(OperatorRequest request) {
         CompletionStage<MemberResponse> notServed =
                 CompletableFuture.completedFuture(MemberResponse.getDefaultInstance());

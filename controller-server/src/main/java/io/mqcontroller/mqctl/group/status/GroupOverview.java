@@ -30,10 +30,10 @@ import org.jspecify.annotations.NullMarked;
  * Shows groups with the hosts of their master and slaves, for {@code status}. Its size and cost do not grow with the cluster.
  *
  * @param groups the most severe problem first
- * @param remark says why other groups are missing
+ * @param footnote says why other groups are missing
  */
 @NullMarked
-public record GroupOverview(List<GroupStatus> groups, Optional<Cell> remark) {
+public record GroupOverview(List<GroupStatus> groups, Optional<Cell> footnote) {
     public static final GroupOverview NONE = new GroupOverview(List.of(), Optional.empty());
 
     private static final int MAX_GROUPS = 20;
@@ -99,7 +99,7 @@ public record GroupOverview(List<GroupStatus> groups, Optional<Cell> remark) {
         if (!groups.isEmpty()) {
             report.table(table(groups.subList(0, Math.min(MAX_GROUPS, groups.size()))));
         }
-        remark.ifPresent(report::line);
+        footnote.ifPresent(report::line);
     }
 
     private static Table table(List<GroupStatus> groups) {

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.config;
 
 import io.mqcontroller.agent.runtime.ControllerAccess.User;
+import io.mqcontroller.shared.broker.KeyClass;
 import io.mqcontroller.shared.config.Secrets;
 import java.util.ArrayList;
 import java.util.Collection;

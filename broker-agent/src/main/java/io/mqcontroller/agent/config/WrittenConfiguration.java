@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.config;
 
 import io.mqcontroller.agent.runtime.AgentConfig;
+import io.mqcontroller.shared.broker.KeyClass;
 import io.mqcontroller.shared.config.Secrets;
 import io.mqcontroller.shared.files.PrivateFiles;
 import java.io.IOException;

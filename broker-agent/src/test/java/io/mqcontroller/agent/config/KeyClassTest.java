@@ -3,6 +3,7 @@ package io.mqcontroller.agent.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.shared.broker.KeyClass;
 import java.util.List;
 import java.util.Set;
 import org.apache.rocketmq.auth.config.AuthConfig;

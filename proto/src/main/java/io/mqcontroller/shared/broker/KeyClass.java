@@ -1,4 +1,4 @@
-package io.mqcontroller.agent.config;
+package io.mqcontroller.shared.broker;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Says what a change of a broker's key at run time does. The resource {@code key-classes.txt} gives each key its class. */
 @NullMarked
-enum KeyClass {
+public enum KeyClass {
     /** Effective immediately. */
     NOW,
     /** Written to the file, and effective from the next start. */
@@ -28,12 +28,12 @@ enum KeyClass {
     private static final Map<String, KeyClass> BY_KEY = load();
 
     /** Empty for a key that no supported release has. */
-    static Optional<KeyClass> of(String key) {
+    public static Optional<KeyClass> of(String key) {
         return Optional.ofNullable(BY_KEY.get(key));
     }
 
     /** Whether a key of this class describes neither credentials nor a program, whose arguments may be a token. */
-    boolean isHarmlessToShow() {
+    public boolean isHarmlessToShow() {
         return switch (this) {
             case NOW, RESTART, ROLE, IDENTITY, PATH, FORMAT, GUARANTEE -> true;
             case PROGRAM, ACCESS -> false;
@@ -45,7 +45,7 @@ enum KeyClass {
      *
      * @param editFile the usual remedy
      */
-    Optional<String> rejection(String editFile) {
+    public Optional<String> rejection(String editFile) {
         return switch (this) {
             case NOW, RESTART -> Optional.empty();
             case ROLE ->

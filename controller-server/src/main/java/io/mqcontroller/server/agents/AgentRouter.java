@@ -297,7 +297,7 @@ final class AgentRouter {
             case PROOF -> answer.accept(Replies::ok);
             case RELAYED -> throw new BadRequestException("no request was relayed on this connection");
             case HELLO -> throw new BadRequestException("this connection has already sent its hello");
-            case KIND_NOT_SET ->
+            case CENTRAL_SETTINGS, KIND_NOT_SET ->
                 answer.accept(() -> Replies.failed(
                         StatusCode.UNSUPPORTED, "this version does not support the request; upgrade the controllers"));
         }

@@ -24,6 +24,7 @@ final class ClientRights {
                     BROKER_ENDED,
                     LOST_CALLS,
                     STARTING,
+                    CENTRAL_SETTINGS,
                     RELAYED -> Right.BROKER;
             // Agents let the controller choose; who names the new master is an operator.
             case ELECT_MASTER -> frame.getElectMaster().getDesignate() ? Right.OPERATE : Right.BROKER;
@@ -45,6 +46,7 @@ final class ClientRights {
             case BROKER_ENDED -> Optional.of(frame.getBrokerEnded().getGroup());
             case LOST_CALLS -> Optional.of(frame.getLostCalls().getGroup());
             case STARTING -> Optional.of(frame.getStarting().getGroup());
+            case CENTRAL_SETTINGS -> Optional.of(frame.getCentralSettings().getGroup());
             case ELECT_MASTER -> Optional.of(frame.getElectMaster().getGroup());
             case GROUP -> Optional.of(frame.getGroup().getGroup());
             case HELLO, PROOF, KIND_NOT_SET, CLUSTER, MEMBERS, MEMBERSHIP, SWITCH_OVER, DRAIN, OPERATOR, RELAYED ->
@@ -94,6 +96,8 @@ final class ClientRights {
                     LOG_LEVEL,
                     CONFIG,
                     CONFIG_CHANGE,
+                    BROKER_SETTINGS,
+                    BROKER_SETTINGS_CHANGE,
                     DIAGNOSTICS,
                     REPLICA_DIAGNOSTICS,
                     SNAPSHOT,

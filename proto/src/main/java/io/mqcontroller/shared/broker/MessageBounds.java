@@ -3,6 +3,7 @@ package io.mqcontroller.shared.broker;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.mqcontroller.proto.controller.SettingsReport;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -29,13 +30,18 @@ public final class MessageBounds {
             if (value instanceof List<?> list) {
                 list.stream()
                         .filter(MessageBounds::isKnown)
-                        .limit(field.getType() == FieldDescriptor.Type.STRING ? MAX_TEXTS : MAX_ELEMENTS)
+                        .limit(isProse(message, field) ? MAX_TEXTS : MAX_ELEMENTS)
                         .forEach(element -> bounded.addRepeatedField(field, bound(field, element)));
             } else if (isKnown(value)) {
                 bounded.setField(field, bound(field, value));
             }
         });
         return (T) bounded.build();
+    }
+
+    /** The keys that wait for a restart are short, and an operator needs all of them. */
+    private static boolean isProse(Message message, FieldDescriptor list) {
+        return list.getType() == FieldDescriptor.Type.STRING && !(message instanceof SettingsReport);
     }
 
     /** A builder throws if it gets the {@code UNRECOGNIZED} of a newer sender's enum value. */

@@ -91,7 +91,7 @@ final class ClientRights {
 
     private static Right of(OperatorRequest request) {
         return switch (request.getKindCase()) {
-            case NODE_STATUS, GROUPS, EVENTS, STATE_HASH, SECURITY, FEATURES -> Right.READ;
+            case NODE_STATUS, GROUPS, EVENTS, STATE_HASH, SECURITY, FEATURES, MACHINES, DRAIN_FORECAST -> Right.READ;
             case CLEAN_GROUP,
                     LOG_LEVEL,
                     CONFIG,

@@ -139,7 +139,7 @@ public final class OperatorRequests {
             case DISMISS_LOSS -> dismiss(request.getDismissLoss(), requests);
             case TRUNCATION, REPLICA_DIAGNOSTICS ->
                 throw new IllegalArgumentException("this request is relayed to an agent");
-            case BROKER_SETTINGS, BROKER_SETTINGS_CHANGE, KIND_NOT_SET ->
+            case BROKER_SETTINGS, BROKER_SETTINGS_CHANGE, MACHINES, DRAIN_FORECAST, KIND_NOT_SET ->
                 CompletableFuture.completedFuture(Replies.failed(
                         StatusCode.UNSUPPORTED, "this version does not support the request; upgrade the controllers"));
         };

@@ -1,5 +1,7 @@
 package io.mqcontroller.shared.net;
 
+import java.net.InetAddress;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /** Checks, splits and joins addresses of the form {@code host:port}. Brokers write IPv6 addresses without brackets. Looks nothing up. */
@@ -9,6 +11,8 @@ public final class Addresses {
     private static final int MAX_HOST_LENGTH = 255;
     private static final int MAX_PORT = 65_535;
     private static final int MAX_PORT_DIGITS = 5;
+    private static final Pattern NAME = Pattern.compile("(?=.*\\p{L})[\\p{L}\\w.-]+");
+    private static final Pattern SCOPE = Pattern.compile("%[\\w.-]+$");
 
     private Addresses() {}
 
@@ -60,6 +64,25 @@ public final class Addresses {
             }
         }
         return length <= MAX_HOST_LENGTH;
+    }
+
+    /** Whether the text is a {@linkplain #isNameOrIp name or an IP address} with a port. For configurations; peers' texts need {@link #isValid}. */
+    public static boolean isDialable(String text) {
+        return isValid(text) && isNameOrIp(machine(text));
+    }
+
+    /** Whether the text is an IP address, or has the form of a name that can be looked up. */
+    public static boolean isNameOrIp(String host) {
+        if (NAME.matcher(host).matches()) {
+            return true;
+        }
+        try {
+            // The interface that a scope names may exist only on another machine.
+            var _ = InetAddress.ofLiteral(SCOPE.matcher(withoutBrackets(host)).replaceFirst(""));
+            return true;
+        } catch (IllegalArgumentException noLiteral) {
+            return false;
+        }
     }
 
     public static String withoutBrackets(String host) {

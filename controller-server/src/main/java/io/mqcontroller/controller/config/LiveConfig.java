@@ -7,6 +7,7 @@ import io.mqcontroller.shared.config.Setting;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +42,10 @@ public final class LiveConfig implements ConfigurationAccess {
 
     public List<String> groupsWithOneReplica() {
         return values.find(Settings.ONE_REPLICA).orElse(List.of());
+    }
+
+    public SortedMap<String, String> controllerZones() {
+        return values.find(Settings.ZONES).orElse(Collections.emptySortedMap());
     }
 
     public HostList trustedHosts() {

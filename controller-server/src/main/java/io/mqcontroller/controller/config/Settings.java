@@ -97,7 +97,8 @@ public final class Settings {
             ControllerTypes.zones(),
             "",
             SAME_ON_ALL,
-            "The zone of each controller. It is used only to report whether groups survive a lost zone.");
+            "The zone of each controller. It is used only to report whether groups survive a lost zone.",
+            CHANGEABLE);
     public static final Setting<String> BIND = KEYS.add(
             "bindAddress",
             ValueType.text("an address of this machine", "\\S{1,255}"),

@@ -91,7 +91,7 @@ public final class ControllerCore {
     private static final int RECENT_STATES = 64;
 
     private final Consensus consensus;
-    private final SortedMap<String, String> zones;
+    private volatile SortedMap<String, String> zones;
     private final ControllerObserver observer;
     private final LoopClock clock;
     private final DecisionLog log;
@@ -378,6 +378,7 @@ public final class ControllerCore {
             case ControllerEvent.BrokersWait wait -> liveness.brokersWait(wait.now());
             case ControllerEvent.HostsResolved resolved -> admissions.onResolved(resolved.addresses());
             case ControllerEvent.PolicyChanged changed -> elections.changePolicy(changed.policy());
+            case ControllerEvent.ZonesChanged changed -> zones = changed.zones();
             case ControllerEvent.OneReplicaExpected expected -> {
                 reader.expectOneReplicaIn(expected.names());
                 view.beginAnew();

@@ -17,6 +17,7 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.Consumer;
 
 /** Input events of the controller loop. */
@@ -112,6 +113,9 @@ public sealed interface ControllerEvent {
 
     /** The value of {@code groupsWithOneReplica} has changed. */
     record OneReplicaExpected(List<String> names) implements ControllerEvent {}
+
+    /** The value of {@code controllerZones} has changed. */
+    record ZonesChanged(SortedMap<String, String> zones) implements ControllerEvent {}
 
     /** Raft asks for the current state, for a snapshot. */
     record Capture(Consumer<StateMachine.SnapshotWriter> answer) implements ControllerEvent {}

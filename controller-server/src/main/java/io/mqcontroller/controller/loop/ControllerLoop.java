@@ -20,6 +20,7 @@ import io.mqcontroller.raft.node.StateMachine;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
@@ -155,6 +156,11 @@ public final class ControllerLoop implements AutoCloseable, LoopService.EventQue
     /** Tells the new value of {@code groupsWithOneReplica}; any thread. */
     public void expectOneReplicaIn(List<String> names) {
         mailbox.put(new ControllerEvent.OneReplicaExpected(names));
+    }
+
+    /** Tells the new value of {@code controllerZones}; any thread. */
+    public void changeZones(SortedMap<String, String> zones) {
+        mailbox.put(new ControllerEvent.ZonesChanged(zones));
     }
 
     /** Stops the thread after the waiting events have been processed. Later requests are answered with "not leader". */

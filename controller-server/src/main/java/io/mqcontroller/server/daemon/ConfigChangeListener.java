@@ -21,6 +21,7 @@ final class ConfigChangeListener {
         live.whenChanged(changed -> {
             trusted.awaitUpdate();
             loop.changePolicy(policy(live));
+            loop.changeZones(live.controllerZones());
             loop.expectOneReplicaIn(live.groupsWithOneReplica());
             LOG.atInfo()
                     .addKeyValue("enableElectUncleanMaster", live.enableElectUncleanMaster())

@@ -88,6 +88,15 @@ class LostZoneTest {
     }
 
     @Test
+    void theZoneOfANewVoterCanBeGivenAtRunTime() {
+        start("abc", 2);
+        h.raft.voters = List.of("n0", "n1", "n5");
+        assertEquals("UNKNOWN [CONTROLLER_ZONE_UNKNOWN]", verdict());
+        h.deliver(new ControllerEvent.ZonesChanged(new TreeMap<>(Map.of("n0", "a", "n1", "b", "n5", "c"))));
+        assertEquals("YES []", verdict());
+    }
+
+    @Test
     void aDeadReplicaDoesNotCountButItsMasterIsStillToldItsZone() {
         List<Agent> replicas = start("abc", 2);
         replicas.get(2).kill();

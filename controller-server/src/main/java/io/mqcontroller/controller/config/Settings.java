@@ -9,6 +9,7 @@ import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.transport.HostPort;
 import io.mqcontroller.shared.config.Setting;
 import io.mqcontroller.shared.config.SettingTable;
+import io.mqcontroller.shared.config.Spelling;
 import io.mqcontroller.shared.config.ValueType;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -20,7 +21,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.apache.commons.text.similarity.LevenshteinDistance;
 
 /** All configuration keys. Names and defaults are RocketMQ's where RocketMQ has the key. */
 public final class Settings {
@@ -285,17 +285,7 @@ public final class Settings {
 
     /** The most similar name of a key, for messages about misspelt ones. */
     static String nearest(String unknown) {
-        String best = "";
-        int bestDistance = Integer.MAX_VALUE;
-        for (String candidate : BY_NAME.keySet()) {
-            int distance = LevenshteinDistance.getDefaultInstance()
-                    .apply(unknown.toLowerCase(Locale.ROOT), candidate.toLowerCase(Locale.ROOT));
-            if (distance < bestDistance) {
-                bestDistance = distance;
-                best = candidate;
-            }
-        }
-        return best;
+        return Spelling.nearest(unknown, BY_NAME.keySet()).orElseThrow();
     }
 
     /**
@@ -303,11 +293,9 @@ public final class Settings {
      * {@code httpPort}. Empty: it looks like none.
      */
     static Optional<String> similar(String unknown) {
-        String nearest = nearest(unknown);
-        int differing = LevenshteinDistance.getDefaultInstance()
-                .apply(unknown.toLowerCase(Locale.ROOT), nearest.toLowerCase(Locale.ROOT));
-        if (differing <= Math.max(1, unknown.length() / 4)) {
-            return Optional.of(nearest);
+        Optional<String> misspelt = Spelling.similar(unknown, BY_NAME.keySet());
+        if (misspelt.isPresent()) {
+            return misspelt;
         }
         List<String> words = words(unknown);
         return words.size() < 2

@@ -1,12 +1,5 @@
 package io.mqcontroller.shared.broker;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -25,11 +18,9 @@ public enum KeyClass {
     GUARANTEE,
     ACCESS;
 
-    private static final Map<String, KeyClass> BY_KEY = load();
-
     /** Empty for a key that no supported release has. */
     public static Optional<KeyClass> of(String key) {
-        return Optional.ofNullable(BY_KEY.get(key));
+        return KeyTable.find(key).map(KeyTable.Entry::keyClass);
     }
 
     /** Whether a key of this class describes neither credentials nor a program, whose arguments may be a token. */
@@ -59,23 +50,5 @@ public enum KeyClass {
             case GUARANTEE -> Optional.of("it can make a failover lose or repeat messages; " + editFile);
             case ACCESS -> Optional.of("it controls access to this broker; " + editFile);
         };
-    }
-
-    private static Map<String, KeyClass> load() {
-        try (InputStream in = Objects.requireNonNull(KeyClass.class.getResourceAsStream("key-classes.txt"))) {
-            String text = new String(in.readAllBytes(), StandardCharsets.US_ASCII).replaceAll("(?m)^#.*", "");
-            Map<String, KeyClass> classes = new HashMap<>();
-            for (String section : text.strip().substring(1).split("\\[")) {
-                String[] words = section.split("[]\\s]+");
-                for (int i = 1; i < words.length; i++) {
-                    if (classes.put(words[i], valueOf(words[0])) != null) {
-                        throw new IllegalStateException(words[i] + " has two classes");
-                    }
-                }
-            }
-            return Map.copyOf(classes);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -9,18 +9,22 @@ import io.mqcontroller.shared.broker.BrokerConf;
 import io.mqcontroller.shared.broker.BrokerDefaults;
 import io.mqcontroller.shared.broker.RewrittenFile;
 import io.mqcontroller.shared.config.Secrets;
+import io.mqcontroller.shared.net.NameServerList;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 import org.apache.rocketmq.auth.config.AuthConfig;
 import org.apache.rocketmq.broker.BrokerPathConfigHelper;
 import org.apache.rocketmq.common.BrokerConfig;
@@ -64,30 +68,78 @@ public record BrokerSettings(
     public static BrokerSettings read(BrokerArguments arguments) {
         System.setProperty(RemotingCommand.REMOTING_VERSION_KEY, Integer.toString(MQVersion.CURRENT_VERSION));
         Path file = arguments.file().orElseThrow();
+        BrokerConfig defaults = new BrokerConfig();
+        Set<String> known = keys(List.of(
+                defaults, new NettyServerConfig(), new NettyClientConfig(), new AgentStoreConfig(), new AuthConfig()));
+        known.addAll(UncopiedProgress.allKeys());
+        BrokerConf conf = BrokerConf.read(file, known);
+        Properties properties = conf.properties();
+        useNameServers(properties, arguments.nameServers());
+        List<String> notices = new ArrayList<>(conf.notices());
+        notices.addAll(VirtualIpSetup.replaceGuess(properties, defaults.getBrokerIP1()));
+        List<String> errors = new ArrayList<>();
+        (TemplateCheck.hasUsedStore(properties) ? notices : errors).addAll(TemplateCheck.findings(properties, known));
+        BrokerSettings settings = of(file, properties, notices);
+        errors.addAll(settings.errors());
+        if (!errors.isEmpty()) {
+            throw new IllegalArgumentException(errors.stream()
+                    .map(error -> withSource(error, arguments, properties))
+                    .collect(Collectors.joining("\n")));
+        }
+        BrokerPathConfigHelper.setBrokerConfigPath(file.toString());
+        BrokerConfig broker = settings.broker();
+        System.setProperty(
+                "brokerLogDir", broker.isIsolateLogEnable() ? broker.getBrokerName() + "_" + broker.getBrokerId() : "");
+        return settings;
+    }
+
+    /** An error that begins with a key gets the place where that key was set. */
+    private static String withSource(String error, BrokerArguments arguments, Properties properties) {
+        String key = error.split(" ", 2)[0];
+        return nameServersBesideFile(arguments, properties)
+                .filter(_ -> key.equals(AddressCheck.NAME_SERVERS))
+                .or(() -> arguments.file().map(Path::toString).filter(_ -> properties.containsKey(key)))
+                .map(source -> error + " (from " + source + ")")
+                .orElse(error);
+    }
+
+    /** Names the source of the name servers, if it is not the file. */
+    static Optional<String> nameServersBesideFile(BrokerArguments arguments, Properties properties) {
+        if (!arguments.nameServers().isEmpty()) {
+            return Optional.of("the option -n");
+        } else if (properties.containsKey(AddressCheck.NAME_SERVERS)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                System.getProperty("rocketmq.namesrv.addr") == null ? "NAMESRV_ADDR" : "-Drocketmq.namesrv.addr");
+    }
+
+    /** The configuration that a start would build if the file had these values too. It shares no object with this one, and is unchecked. */
+    BrokerSettings with(Map<String, String> values) {
+        Properties changed = new Properties();
+        changed.putAll(properties);
+        changed.putAll(values);
+        return of(file, changed, List.of());
+    }
+
+    private static BrokerSettings of(Path file, Properties properties, List<String> ofReading) {
         BrokerConfig broker = new BrokerConfig();
         NettyServerConfig server = new NettyServerConfig();
         NettyClientConfig client = new NettyClientConfig();
         AgentStoreConfig store = new AgentStoreConfig();
         AuthConfig auth = new AuthConfig();
         List<Object> parts = List.of(broker, server, client, store, auth);
-        Set<String> known = keys(parts);
-        known.addAll(UncopiedProgress.allKeys());
-        BrokerConf conf = BrokerConf.read(file, known);
-        Properties properties = conf.properties();
-        useNameServers(properties, arguments.nameServers());
         server.setListenPort(DEFAULT_PORT);
         store.setHaListenPort(0);
         store.setHaSendHeartbeatInterval(HA_HEARTBEAT_MS);
-        List<String> notices = new ArrayList<>(conf.notices());
+        List<String> notices = new ArrayList<>(ofReading);
         notices.addAll(TypedValues.settle(properties, parts));
         DataPathDefaults.overrule(properties, RocketMqRelease.running()).ifPresent(notices::add);
         List<String> warnings = DurabilityWarnings.of(properties, keys(parts), parts);
-        notices.addAll(VirtualIpSetup.replaceGuess(properties, broker.getBrokerIP1()));
         Properties durable = BrokerDefaults.applyTo(properties);
         parts.forEach(part -> MixAll.properties2Object(durable, part));
         Properties faster = DataPathDefaults.beside(durable, RocketMqRelease.running());
         parts.forEach(part -> MixAll.properties2Object(faster, part));
-        BrokerPathConfigHelper.setBrokerConfigPath(file.toString());
         store.shortRetention().ifPresent(notices::add);
         store.overruled().ifPresent(notices::add);
         notices.addAll(UncopiedProgress.warnings(parts));
@@ -102,7 +154,6 @@ public record BrokerSettings(
                 List.copyOf(notices),
                 warnings,
                 UncopiedProgress.keys(parts));
-        settings.check();
         settings.complete();
         return settings;
     }
@@ -138,7 +189,8 @@ public record BrokerSettings(
                 "rocketmq.namesrv.domain.subgroup", properties.getProperty("rmqAddressServerSubGroup", "nsaddr"));
     }
 
-    private void check() {
+    /** What prevents a start, a line each. */
+    List<String> errors() {
         List<String> errors = new ArrayList<>();
         if (!broker.isEnableControllerMode()) {
             errors.add(
@@ -154,9 +206,15 @@ public record BrokerSettings(
         errors.addAll(AgentConfig.mistakes(properties));
         errors.addAll(CredentialsCheck.errors(properties));
         AclCheck.error(properties, RocketMqRelease.running()).ifPresent(errors::add);
-        if (!errors.isEmpty()) {
-            throw new IllegalArgumentException(String.join("\n", errors));
-        }
+        errors.addAll(AddressCheck.errors(properties, broker.getNamesrvAddr()));
+        return errors;
+    }
+
+    /** The errors that the other configuration does not have. Both have those that come from this machine, such as a deleted program. */
+    List<String> errorsBeyond(BrokerSettings other) {
+        List<String> errors = errors();
+        errors.removeAll(other.errors());
+        return errors;
     }
 
     private void complete() {
@@ -167,8 +225,10 @@ public record BrokerSettings(
         // Set whatever the file says: no client is to find a master here before this broker is one.
         broker.setBrokerId(-1);
         store.setBrokerRole(BrokerRole.SLAVE);
-        System.setProperty(
-                "brokerLogDir", broker.isIsolateLogEnable() ? broker.getBrokerName() + "_" + broker.getBrokerId() : "");
+        if (broker.getNamesrvAddr() != null) {
+            // RocketMQ would take a space after a semicolon for a part of the host's name.
+            broker.setNamesrvAddr(String.join(";", NameServerList.parse(broker.getNamesrvAddr())));
+        }
         auth.setConfigName(broker.getBrokerName());
         auth.setClusterName(broker.getBrokerClusterName());
         auth.setAuthConfigPath(Path.of(store.getStorePathRootDir(), "config").toString());

@@ -25,7 +25,7 @@ public final class AddressList {
     /** Checks only the form: a broker starts although one of its controllers cannot be reached. */
     static List<String> parseChecked(String text) {
         List<String> addresses = parse(text);
-        if (addresses.isEmpty() || !addresses.stream().allMatch(address -> address.matches(".+:[0-9]{1,5}"))) {
+        if (addresses.isEmpty() || !addresses.stream().allMatch(Addresses::isDialable)) {
             throw new IllegalArgumentException("must be the host:port of each controller, separated by semicolons");
         }
         return addresses;

@@ -6,8 +6,10 @@ import io.mqcontroller.controller.config.EffectiveValues.Value;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.transport.HostPort;
 import io.mqcontroller.shared.config.ConfigFile;
+import io.mqcontroller.shared.config.Placeholders;
 import io.mqcontroller.shared.config.Secrets;
 import io.mqcontroller.shared.config.Setting;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -295,6 +297,12 @@ public final class ConfigLoader {
         try {
             if (!setting.secret() && VARIABLE.matcher(text).find()) {
                 throw new IllegalArgumentException("contains an unknown variable; replace the variable with its value");
+            }
+            // A store may have been created under such a name.
+            if (!setting.secret() && !new File(text).exists()) {
+                Placeholders.error(setting.name(), text).ifPresent(error -> {
+                    throw new IllegalArgumentException(error);
+                });
             }
             setting.type().parse(text);
             values.put(setting.name(), new Value(text, origin));

@@ -4,6 +4,7 @@ import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.transport.HostPort;
 import io.mqcontroller.shared.config.ConfigFile;
 import io.mqcontroller.shared.config.ValueType;
+import io.mqcontroller.shared.net.Addresses;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -82,6 +83,10 @@ final class ControllerTypes {
                 address = HostPort.parse(peer.substring(dash + 1));
             } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException("member \"" + peer + "\": " + e.getMessage(), e);
+            }
+            if (!Addresses.isNameOrIp(address.host())) {
+                throw new IllegalArgumentException(
+                        "member \"" + peer + "\": \"" + address.host() + "\" must be an IP address or a host name");
             }
             if (peers.containsValue(address)) {
                 throw new IllegalArgumentException(

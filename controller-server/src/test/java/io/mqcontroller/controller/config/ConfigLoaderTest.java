@@ -220,6 +220,15 @@ class ConfigLoaderTest {
     }
 
     @Test
+    void placeholdersAndImpossibleHostsAreRejected() {
+        assertMistakes(ONE_OF_THREE + "controllerStorePath=/data/{{ id }}\n", "the unfilled placeholder {{ id }}");
+        assertMistakes(ONE_OF_THREE + "controllerAdvertisedPeers=n1-<host>:9877\n", "the unfilled placeholder <host>");
+        assertMistakes(
+                ONE_OF_THREE + "controllerAdvertisedPeers=n1-10.0.0.300:9877\n",
+                "must be an IP address or a host name");
+    }
+
+    @Test
     void theEffectiveConfigurationCanBeSavedAndReadAgain() throws Exception {
         Loaded loaded = load(ONE_OF_THREE + "httpListenPort=1234\n");
 

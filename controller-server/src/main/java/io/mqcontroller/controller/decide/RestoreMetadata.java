@@ -34,7 +34,9 @@ public final class RestoreMetadata {
                 old.masterLeaseMs(),
                 Optional.empty(),
                 old.lifecycles(),
-                old.admissionsSinceWallMs());
+                old.admissionsSinceWallMs(),
+                // The new controllers may reuse the ids, and that maintenance is long over.
+                TreePMap.empty());
     }
 
     private static <V> PSortedMap<GroupKey, V> each(PSortedMap<GroupKey, V> old, UnaryOperator<V> change) {

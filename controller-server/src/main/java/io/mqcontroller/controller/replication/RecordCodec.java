@@ -1,5 +1,7 @@
 package io.mqcontroller.controller.replication;
 
+import io.mqcontroller.proto.metadata.ServerDrained;
+import io.mqcontroller.controller.state.Server;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.Admission;
@@ -144,6 +146,7 @@ public final class RecordCodec {
                         .setGroup(encode(r.group()))
                         .setBrokerId(r.id().value())
                         .setBinding(encode(r.binding()));
+            case MetadataRecord.ServerDrained r -> builder.setServerDrained(encode(r));
             case MetadataRecord.MasterLeaseChanged r ->
                 builder.getMasterLeaseChangedBuilder().setLeaseMs(r.leaseMs());
         }
@@ -251,6 +254,8 @@ public final class RecordCodec {
                 var bound = record.getReplicaBound();
                 return new MetadataRecord.ReplicaBound(
                         decode(bound.getGroup()), new BrokerId(bound.getBrokerId()), decode(bound.getBinding()));
+            case SERVER_DRAINED:
+                return decode(record.getServerDrained());
             case MASTER_LEASE_CHANGED:
                 return new MetadataRecord.MasterLeaseChanged(
                         record.getMasterLeaseChanged().getLeaseMs());
@@ -258,6 +263,17 @@ public final class RecordCodec {
                 throw new UnreadableRecordException(
                         "a record of a kind that this version does not know; upgrade this member");
         }
+    }
+
+    static ServerDrained encode(MetadataRecord.ServerDrained r) {
+        ServerDrained.Builder message = ServerDrained.newBuilder().setDrained(r.drained()).setMachine(r.machine());
+        String name = r.server().name();
+        return (r.server().isController() ? message.setController(name) : message.setNameServer(name)).build();
+    }
+
+    static MetadataRecord.ServerDrained decode(ServerDrained r) {
+        Server server = r.hasController() ? Server.controller(r.getController()) : Server.nameServer(r.getNameServer());
+        return new MetadataRecord.ServerDrained(server, r.getDrained(), r.getMachine());
     }
 
     private static MetadataRecord decodeMasterChanged(io.mqcontroller.proto.metadata.MasterChanged r) {

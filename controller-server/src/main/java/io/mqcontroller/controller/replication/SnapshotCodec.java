@@ -1,5 +1,7 @@
 package io.mqcontroller.controller.replication;
 
+import io.mqcontroller.controller.state.MetadataRecord;
+import io.mqcontroller.controller.state.Server;
 import com.google.protobuf.MessageLite;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.Admission;
@@ -55,6 +57,8 @@ public final class SnapshotCodec {
             throws IOException {
         BufferedOutputStream buffered = new BufferedOutputStream(out, 64 << 10);
         state.metadata().pause().map(RecordCodec::encode).ifPresent(header::setPause);
+        state.metadata().drainedServers().forEach((server, machine) ->
+                header.addDrainedServers(RecordCodec.encode(new MetadataRecord.ServerDrained(server, true, machine))));
         header.setDecidedTerm(state.decidedTerm())
                 .setSequence(state.sequence())
                 .setGroups(state.metadata().groups().size())
@@ -115,6 +119,10 @@ public final class SnapshotCodec {
             var entry = RecordCodec.decode(present(io.mqcontroller.proto.metadata.Lifecycle.parseDelimitedFrom(in)));
             lifecycles = lifecycles.plus(entry.group(), entry.lifecycle());
         }
+        PSortedMap<Server, String> drainedServers = TreePMap.empty();
+        for (var entry : header.getDrainedServersList()) {
+            drainedServers = drainedServers.plus(RecordCodec.decode(entry).server(), entry.getMachine());
+        }
         ReplicatedState state = new ReplicatedState(
                 new ClusterMetadata(
                         groups,
@@ -122,7 +130,8 @@ public final class SnapshotCodec {
                         leaseOf(header),
                         header.hasPause() ? Optional.of(RecordCodec.decode(header.getPause(), true)) : Optional.empty(),
                         lifecycles,
-                        header.getAdmissionsSinceWallMs()),
+                        header.getAdmissionsSinceWallMs(),
+ drainedServers),
                 header.getDecidedTerm(),
                 header.getSequence());
         if (header.hasHistory()) {

@@ -13,6 +13,9 @@ public final class StorageFormat {
     /** Adds the minimum of a group, and the admission of hosts. */
     public static final int MINIMUMS_AND_ADMISSIONS = 9;
 
+    /** Adds the drains of controllers and name servers. */
+    public static final int SERVER_DRAINS = 9;
+
     private StorageFormat() {}
 
     static int of(MetadataRecord record) {
@@ -21,12 +24,16 @@ public final class StorageFormat {
                     MetadataRecord.AdmissionsBegan _,
                     MetadataRecord.AdmissionChanged _,
                     MetadataRecord.ReplicaBound _ -> MINIMUMS_AND_ADMISSIONS;
+            case MetadataRecord.ServerDrained _ -> SERVER_DRAINS;
             default -> Release.OLDEST_PEER_FORMAT;
         };
     }
 
     /** Visits all groups. */
     static int of(ClusterMetadata state) {
+        if (!state.drainedServers().isEmpty()) {
+            return SERVER_DRAINS;
+        }
         return state.admissionsSinceWallMs() != 0 || hasGroup(state, group -> group.minimum() > 1)
                 ? MINIMUMS_AND_ADMISSIONS
                 : Release.OLDEST_PEER_FORMAT;

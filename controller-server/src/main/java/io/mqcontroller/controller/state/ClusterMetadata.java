@@ -18,6 +18,7 @@ import org.pcollections.TreePMap;
  * @param pause of all groups
  * @param lifecycles all but {@link Lifecycle#SERVING}
  * @param admissionsSinceWallMs since when the hosts of replicas are recorded; 0: they are not yet
+ * @param drainedServers each with the machine with which it was drained, or ""
  */
 public record ClusterMetadata(
         PSortedMap<GroupKey, BrokerGroup> groups,
@@ -25,7 +26,8 @@ public record ClusterMetadata(
         long masterLeaseMs,
         Optional<ElectionPause> pause,
         PSortedMap<GroupKey, Lifecycle> lifecycles,
-        long admissionsSinceWallMs) {
+        long admissionsSinceWallMs,
+        PSortedMap<Server, String> drainedServers) {
     /** Length of leases if the log has no record about it; must never change. */
     public static final long INITIAL_MASTER_LEASE_MS = 2_000;
 
@@ -37,10 +39,10 @@ public record ClusterMetadata(
         Objects.requireNonNull(tombstones, "tombstones");
     }
 
-    /** Metadata without a pause of all groups, without lifecycles, and without admissions. */
+    /** Metadata that has only groups, tombstones and the length of leases. */
     public ClusterMetadata(
             PSortedMap<GroupKey, BrokerGroup> groups, PSortedMap<GroupKey, Tombstone> tombstones, long masterLeaseMs) {
-        this(groups, tombstones, masterLeaseMs, Optional.empty(), TreePMap.empty(), 0);
+        this(groups, tombstones, masterLeaseMs, Optional.empty(), TreePMap.empty(), 0, TreePMap.empty());
     }
 
     /** The pause of this group or of all groups, whichever ends later. */
@@ -96,14 +98,17 @@ public record ClusterMetadata(
                         masterLeaseMs,
                         pause,
                         lifecycles,
-                        admissionsSinceWallMs);
+                        admissionsSinceWallMs, drainedServers);
             case MetadataRecord.MasterLeaseChanged changed ->
-                new ClusterMetadata(groups, tombstones, changed.leaseMs(), pause, lifecycles, admissionsSinceWallMs);
+                new ClusterMetadata(groups, tombstones, changed.leaseMs(), pause, lifecycles, admissionsSinceWallMs, drainedServers);
             case MetadataRecord.GlobalPauseChanged changed ->
                 new ClusterMetadata(
-                        groups, tombstones, masterLeaseMs, changed.pause(), lifecycles, admissionsSinceWallMs);
+                        groups, tombstones, masterLeaseMs, changed.pause(), lifecycles, admissionsSinceWallMs, drainedServers);
             case MetadataRecord.AdmissionsBegan began ->
-                new ClusterMetadata(groups, tombstones, masterLeaseMs, pause, lifecycles, began.wallMs());
+                new ClusterMetadata(groups, tombstones, masterLeaseMs, pause, lifecycles, began.wallMs(), drainedServers);
+            case MetadataRecord.ServerDrained(Server server, boolean drained, String machine) ->
+                new ClusterMetadata(groups, tombstones, masterLeaseMs, pause, lifecycles, admissionsSinceWallMs,
+                        drained ? drainedServers.plus(server, machine) : drainedServers.minus(server));
             case MetadataRecord.LifecycleChanged changed -> withLifecycle(changed.group(), changed.lifecycle());
             case MetadataRecord.OfGroup ofGroup -> withChanged(ofGroup);
         };
@@ -116,7 +121,7 @@ public record ClusterMetadata(
                 masterLeaseMs,
                 pause,
                 lifecycle.equals(Lifecycle.SERVING) ? lifecycles.minus(key) : lifecycles.plus(key, lifecycle),
-                admissionsSinceWallMs);
+                admissionsSinceWallMs, drainedServers);
     }
 
     private ClusterMetadata withChanged(MetadataRecord.OfGroup record) {
@@ -130,7 +135,7 @@ public record ClusterMetadata(
                 masterLeaseMs,
                 pause,
                 lifecycles,
-                admissionsSinceWallMs);
+                admissionsSinceWallMs, drainedServers);
     }
 
     /** The state after all of these, in order. */
@@ -159,7 +164,7 @@ public record ClusterMetadata(
                 masterLeaseMs,
                 pause,
                 lifecycles,
-                admissionsSinceWallMs);
+                admissionsSinceWallMs, drainedServers);
     }
 
     private static BrokerGroup changed(BrokerGroup group, MetadataRecord.OfGroup record) {

@@ -188,6 +188,9 @@ public sealed interface MetadataRecord {
     /** Sets {@link Replica#binding}. */
     record ReplicaBound(GroupKey group, BrokerId id, Binding binding) implements OfGroup {}
 
+    /** Adds an entry to {@link ClusterMetadata#drainedServers}, or removes it. Of version 9. */
+    record ServerDrained(Server server, boolean drained, String machine) implements MetadataRecord {}
+
     /** Removes replicas. Earlier records took the role of master from them, and removed them from the SyncStateSet. */
     record ReplicasRemoved(GroupKey group, SortedSet<BrokerId> ids) implements OfGroup {
         public ReplicasRemoved {

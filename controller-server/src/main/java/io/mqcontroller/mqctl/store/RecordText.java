@@ -30,6 +30,7 @@ final class RecordText {
             case MetadataRecord.ReplicaRegistered r ->
                 "replica " + r.id() + " is at " + r.address() + (r.agent() ? ", with the agent" : "");
             case MetadataRecord.ReplicaDrained r -> "replica " + r.id() + (r.drained() ? " drained" : " undrained");
+            case MetadataRecord.ServerDrained r -> r.server() + (r.drained() ? " drained" : " undrained");
             case MetadataRecord.WeakestAckRuleChanged r ->
                 "weakest acknowledgement rule: "
                         + r.rule().name().toLowerCase(Locale.ROOT).replace('_', ' ');

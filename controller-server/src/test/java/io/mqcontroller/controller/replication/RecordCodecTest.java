@@ -1,5 +1,6 @@
 package io.mqcontroller.controller.replication;
 
+import io.mqcontroller.controller.state.Server;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -240,6 +241,28 @@ class RecordCodecTest {
         assertReleasedSnapshot("snapshot-v9-admissions.hex", state);
     }
 
+    private static final DecidedBatch WITH_DRAINED_SERVERS = new DecidedBatch(
+            7,
+            2,
+            List.of(
+                    new MetadataRecord.ServerDrained(Server.nameServer("10.0.0.1:9876"), true, "10.0.0.1"),
+                    new MetadataRecord.ServerDrained(Server.controller("n0"), true, "10.0.0.1"),
+                    new MetadataRecord.ServerDrained(Server.controller("n1"), true, ""),
+                    new MetadataRecord.ServerDrained(Server.controller("n1"), false, "")));
+
+    @Test
+    void bytesOfDrainedServersStayAsTheyWereFirstWritten() throws IOException {
+        ReplicatedState state = ReplicatedState.EMPTY
+                .replay(new DecidedBatch(7, 1, WITH_AGENTS.records()))
+                .replay(WITH_DRAINED_SERVERS);
+        byte[] records = HexFormat.of().parseHex(golden("records-v9-drains.hex"));
+        assertEquals(Bytes.wrap(records), RecordCodec.encode(WITH_DRAINED_SERVERS));
+        assertEquals(WITH_DRAINED_SERVERS, RecordCodec.decode(Bytes.wrap(records)));
+        assertEquals(2, state.metadata().drainedServers().size());
+        assertEquals(9, StorageFormat.of(state.metadata()));
+        assertReleasedSnapshot("snapshot-v9-drains.hex", state);
+    }
+
     @Test
     void bytesOfAMinimumStayAsTheyWereFirstWritten() throws IOException {
         assertEquals(
@@ -409,12 +432,13 @@ class RecordCodecTest {
                         withLosses(),
                         WITH_LIFECYCLE,
                         WITH_MINIMUM,
-                        WITH_ADMISSIONS)
+                        WITH_ADMISSIONS,
+ WITH_DRAINED_SERVERS)
                 .flatMap(batch -> batch.records().stream())
                 .map(Object::getClass)
                 .collect(Collectors.toSet());
         List<Class<?>> kinds = kindsOf(MetadataRecord.class).toList();
-        assertEquals(22, kinds.size());
+        assertEquals(23, kinds.size());
         kinds.forEach(kind -> assertTrue(written.contains(kind), kind + " has no golden bytes"));
     }
 

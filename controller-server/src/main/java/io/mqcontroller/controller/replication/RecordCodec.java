@@ -1,7 +1,5 @@
 package io.mqcontroller.controller.replication;
 
-import io.mqcontroller.proto.metadata.ServerDrained;
-import io.mqcontroller.controller.state.Server;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.Admission;
@@ -14,12 +12,14 @@ import io.mqcontroller.controller.state.Lifecycle;
 import io.mqcontroller.controller.state.LogMark;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.Promotion;
+import io.mqcontroller.controller.state.Server;
 import io.mqcontroller.controller.state.SyncStateSet;
 import io.mqcontroller.controller.state.Tombstone;
 import io.mqcontroller.proto.metadata.Pause;
 import io.mqcontroller.proto.metadata.PauseChanged;
 import io.mqcontroller.proto.metadata.Record;
 import io.mqcontroller.proto.metadata.RecordBatch;
+import io.mqcontroller.proto.metadata.ServerDrained;
 import io.mqcontroller.raft.core.Bytes;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -266,7 +266,8 @@ public final class RecordCodec {
     }
 
     static ServerDrained encode(MetadataRecord.ServerDrained r) {
-        ServerDrained.Builder message = ServerDrained.newBuilder().setDrained(r.drained()).setMachine(r.machine());
+        ServerDrained.Builder message =
+                ServerDrained.newBuilder().setDrained(r.drained()).setMachine(r.machine());
         String name = r.server().name();
         return (r.server().isController() ? message.setController(name) : message.setNameServer(name)).build();
     }

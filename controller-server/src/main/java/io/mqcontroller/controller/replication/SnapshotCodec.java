@@ -1,7 +1,5 @@
 package io.mqcontroller.controller.replication;
 
-import io.mqcontroller.controller.state.MetadataRecord;
-import io.mqcontroller.controller.state.Server;
 import com.google.protobuf.MessageLite;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.Admission;
@@ -12,6 +10,8 @@ import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Lifecycle;
 import io.mqcontroller.controller.state.LogMark;
+import io.mqcontroller.controller.state.MetadataRecord;
+import io.mqcontroller.controller.state.Server;
 import io.mqcontroller.controller.state.SyncStateSet;
 import io.mqcontroller.controller.state.Tombstone;
 import io.mqcontroller.proto.controller.SavedHistory;
@@ -57,8 +57,10 @@ public final class SnapshotCodec {
             throws IOException {
         BufferedOutputStream buffered = new BufferedOutputStream(out, 64 << 10);
         state.metadata().pause().map(RecordCodec::encode).ifPresent(header::setPause);
-        state.metadata().drainedServers().forEach((server, machine) ->
-                header.addDrainedServers(RecordCodec.encode(new MetadataRecord.ServerDrained(server, true, machine))));
+        state.metadata()
+                .drainedServers()
+                .forEach((server, machine) -> header.addDrainedServers(
+                        RecordCodec.encode(new MetadataRecord.ServerDrained(server, true, machine))));
         header.setDecidedTerm(state.decidedTerm())
                 .setSequence(state.sequence())
                 .setGroups(state.metadata().groups().size())
@@ -131,7 +133,7 @@ public final class SnapshotCodec {
                         header.hasPause() ? Optional.of(RecordCodec.decode(header.getPause(), true)) : Optional.empty(),
                         lifecycles,
                         header.getAdmissionsSinceWallMs(),
- drainedServers),
+                        drainedServers),
                 header.getDecidedTerm(),
                 header.getSequence());
         if (header.hasHistory()) {

@@ -98,16 +98,37 @@ public record ClusterMetadata(
                         masterLeaseMs,
                         pause,
                         lifecycles,
-                        admissionsSinceWallMs, drainedServers);
+                        admissionsSinceWallMs,
+                        drainedServers);
             case MetadataRecord.MasterLeaseChanged changed ->
-                new ClusterMetadata(groups, tombstones, changed.leaseMs(), pause, lifecycles, admissionsSinceWallMs, drainedServers);
+                new ClusterMetadata(
+                        groups,
+                        tombstones,
+                        changed.leaseMs(),
+                        pause,
+                        lifecycles,
+                        admissionsSinceWallMs,
+                        drainedServers);
             case MetadataRecord.GlobalPauseChanged changed ->
                 new ClusterMetadata(
-                        groups, tombstones, masterLeaseMs, changed.pause(), lifecycles, admissionsSinceWallMs, drainedServers);
+                        groups,
+                        tombstones,
+                        masterLeaseMs,
+                        changed.pause(),
+                        lifecycles,
+                        admissionsSinceWallMs,
+                        drainedServers);
             case MetadataRecord.AdmissionsBegan began ->
-                new ClusterMetadata(groups, tombstones, masterLeaseMs, pause, lifecycles, began.wallMs(), drainedServers);
+                new ClusterMetadata(
+                        groups, tombstones, masterLeaseMs, pause, lifecycles, began.wallMs(), drainedServers);
             case MetadataRecord.ServerDrained(Server server, boolean drained, String machine) ->
-                new ClusterMetadata(groups, tombstones, masterLeaseMs, pause, lifecycles, admissionsSinceWallMs,
+                new ClusterMetadata(
+                        groups,
+                        tombstones,
+                        masterLeaseMs,
+                        pause,
+                        lifecycles,
+                        admissionsSinceWallMs,
                         drained ? drainedServers.plus(server, machine) : drainedServers.minus(server));
             case MetadataRecord.LifecycleChanged changed -> withLifecycle(changed.group(), changed.lifecycle());
             case MetadataRecord.OfGroup ofGroup -> withChanged(ofGroup);
@@ -121,7 +142,8 @@ public record ClusterMetadata(
                 masterLeaseMs,
                 pause,
                 lifecycle.equals(Lifecycle.SERVING) ? lifecycles.minus(key) : lifecycles.plus(key, lifecycle),
-                admissionsSinceWallMs, drainedServers);
+                admissionsSinceWallMs,
+                drainedServers);
     }
 
     private ClusterMetadata withChanged(MetadataRecord.OfGroup record) {
@@ -135,7 +157,8 @@ public record ClusterMetadata(
                 masterLeaseMs,
                 pause,
                 lifecycles,
-                admissionsSinceWallMs, drainedServers);
+                admissionsSinceWallMs,
+                drainedServers);
     }
 
     /** The state after all of these, in order. */
@@ -164,7 +187,8 @@ public record ClusterMetadata(
                 masterLeaseMs,
                 pause,
                 lifecycles,
-                admissionsSinceWallMs, drainedServers);
+                admissionsSinceWallMs,
+                drainedServers);
     }
 
     private static BrokerGroup changed(BrokerGroup group, MetadataRecord.OfGroup record) {

@@ -10,7 +10,8 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record Server(Kind kind, String name) implements Comparable<Server> {
-    private static final Comparator<Server> ORDER = Comparator.comparing(Server::kind).thenComparing(Server::name);
+    private static final Comparator<Server> ORDER =
+            Comparator.comparing(Server::kind).thenComparing(Server::name);
 
     /** Lists the kinds. Their order is that of a snapshot, so it is part of the state's hash. */
     public enum Kind {

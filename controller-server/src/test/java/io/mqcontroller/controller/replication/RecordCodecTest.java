@@ -1,6 +1,5 @@
 package io.mqcontroller.controller.replication;
 
-import io.mqcontroller.controller.state.Server;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -22,6 +21,7 @@ import io.mqcontroller.controller.state.LogMark;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.Promotion;
+import io.mqcontroller.controller.state.Server;
 import io.mqcontroller.controller.state.SyncStateSet;
 import io.mqcontroller.controller.state.Tails;
 import io.mqcontroller.controller.state.Tombstone;
@@ -433,7 +433,7 @@ class RecordCodecTest {
                         WITH_LIFECYCLE,
                         WITH_MINIMUM,
                         WITH_ADMISSIONS,
- WITH_DRAINED_SERVERS)
+                        WITH_DRAINED_SERVERS)
                 .flatMap(batch -> batch.records().stream())
                 .map(Object::getClass)
                 .collect(Collectors.toSet());

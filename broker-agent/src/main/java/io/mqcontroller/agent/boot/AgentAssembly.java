@@ -23,6 +23,7 @@ import io.mqcontroller.agent.role.StoreAssembly;
 import io.mqcontroller.agent.role.StoreRoleSwitch;
 import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.BrokerAgent;
+import io.mqcontroller.agent.runtime.Controllers;
 import io.mqcontroller.agent.runtime.WritePermit;
 import io.mqcontroller.agent.store.SyncedCopies;
 import io.mqcontroller.agent.truncated.RebuildRequests;
@@ -112,8 +113,11 @@ final class AgentAssembly {
                 new EffectiveSettings(settings),
                 certificates,
                 addresses::companionState);
-        agent = new BrokerAgent(
-                config, replica, permit, broker.getBrokerConfig()::getControllerAddr, launch.login(), new BrokerLog());
+        Controllers controllers = new Controllers(
+                broker.getBrokerConfig()::getControllerAddr,
+                config.get(AgentKeys.LOOK_UP_CONTROLLERS),
+                StoreFiles.of(settings.properties()).root());
+        agent = new BrokerAgent(config, replica, permit, controllers, launch.login(), new BrokerLog());
         agent.serveTruncations(losses.truncations());
         if (Feature.DIAGNOSTICS.isAvailable()) {
             agent.serveDiagnostics(DiagnosticsFiles.serviceFor(settings)::collect);

@@ -25,6 +25,7 @@ import io.mqcontroller.agent.peers.tls.ReplicationTls;
 import io.mqcontroller.agent.peers.tls.ReplicationTlsSetup;
 import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.ControllerAccess;
+import io.mqcontroller.agent.runtime.Controllers;
 import io.mqcontroller.agent.runtime.StartReporter;
 import io.mqcontroller.agent.runtime.WorkMonitor;
 import io.mqcontroller.shared.broker.BrokerStoreLock;
@@ -126,7 +127,7 @@ final class BrokerLauncher {
                 return;
             }
             BrokerStoreLock lock = store.lock();
-            WorkMonitor work = monitorWork(settings, agent, login, started::get);
+            WorkMonitor work = monitorWork(settings, login, started::get);
             // Before the store is read, which can take longer than a liveness probe waits.
             probes.open(HandoverFile.existsIn(files.root()));
             launch = new Launch(settings, login, authentication, lock, store.prepare(), probes::close, work);
@@ -188,14 +189,17 @@ final class BrokerLauncher {
         }
     }
 
-    private static WorkMonitor monitorWork(
-            BrokerSettings settings, AgentConfig agent, ControllerAccess login, BooleanSupplier started) {
+    private static WorkMonitor monitorWork(BrokerSettings settings, ControllerAccess login, BooleanSupplier started) {
         BrokerConfig names = settings.broker();
         String address = names.getBrokerIP1() + ":" + settings.server().getListenPort();
         WorkMonitor work = new WorkMonitor(new BrokerLog());
         work.watch(Work.START, () -> started.getAsBoolean() ? 0 : 1);
         work.start(new StartReporter(
-                names.getBrokerClusterName(), names.getBrokerName(), address, agent, names::getControllerAddr, login));
+                names.getBrokerClusterName(),
+                names.getBrokerName(),
+                address,
+                Controllers.of(settings.properties()),
+                login));
         return work;
     }
 

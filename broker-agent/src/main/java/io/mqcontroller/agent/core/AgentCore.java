@@ -134,7 +134,7 @@ public final class AgentCore {
         promises.start();
         registration.start(started.identity(), started.newCheckCode());
         if (shared.state != AgentState.REFUSED) {
-            search.start(started.controllers());
+            search.start(started.controllers(), started.remembered());
         }
     }
 
@@ -278,11 +278,13 @@ public final class AgentCore {
             case ControllerAnswer.Group group -> onGroup(sent, group.group());
             case ControllerAnswer.BrokerIdOffered offered -> registration.onOffered(offered.brokerId());
             case ControllerAnswer.BrokerIdTaken _ -> registration.onTaken();
-            case ControllerAnswer.Members members -> search.onMembers(members.addresses());
+            case ControllerAnswer.Members members -> periodicRequests.onPolled(members);
         }
     }
 
     private void onHeartbeatAnswered(Requests.Sent sent, ControllerAnswer.Heartbeat answer) {
+        periodicRequests.setPollsControllers(answer.controllers().isEmpty());
+        answer.controllers().ifPresent(search::onMembers);
         onView(answer.group());
         if (isAboutAnother(answer.group())) {
             // The id has been recorded for another broker, so neither the role nor the lease is meant for this one.
@@ -393,9 +395,9 @@ public final class AgentCore {
         return dueMs;
     }
 
-    /** The addresses of all controllers, as their leader has told them last; none before that. */
-    public List<String> members() {
-        return search.members();
+    /** The controllers, as their leader has named them last. */
+    public ControllerList controllers() {
+        return search.controllers();
     }
 
     /** The replicas of the group, as the controllers have told them last; none before that. */

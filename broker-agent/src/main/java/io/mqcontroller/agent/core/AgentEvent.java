@@ -13,8 +13,14 @@ public sealed interface AgentEvent {
      * @param identity what the identity file says; the one with a check code if only that one is there
      * @param newCheckCode {@code <address>;<epoch millis>}, for an id that has yet to be applied for
      * @param controllers addresses of {@code controllerAddr}, resolved; may be empty until {@link ControllersResolved}
+     * @param remembered the controllers that an earlier process has stored
      */
-    record Started(Optional<Identity> identity, String newCheckCode, List<String> controllers, BrokerReport broker)
+    record Started(
+            Optional<Identity> identity,
+            String newCheckCode,
+            List<String> controllers,
+            ControllerList remembered,
+            BrokerReport broker)
             implements AgentEvent {
         public Started {
             Objects.requireNonNull(identity, "identity");

@@ -26,7 +26,7 @@ public final class AgentKeys {
             new ValueType<>("host:port, separated by semicolons", AddressList::parseChecked),
             "",
             LOCAL,
-            "The controllers.",
+            "The controllers at which the search for the leader begins. The agent learns and remembers the others.",
             REQUIRED);
 
     public static final Setting<Boolean> LOOK_UP_CONTROLLERS = ROCKETMQ.add(
@@ -201,7 +201,7 @@ public final class AgentKeys {
             ValueType.number(100, 600_000, "ms"),
             "10000",
             LOCAL,
-            "Interval between polls of the controllers' addresses.");
+            "Interval between polls of the controllers' addresses, which only controllers of 0.7.0 need.");
 
     public static final Setting<Long> SET_RETRY_MS = ROCKETMQ.add(
             "checkSyncStateSetPeriod",

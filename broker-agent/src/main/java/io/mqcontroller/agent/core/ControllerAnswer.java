@@ -25,6 +25,7 @@ public sealed interface ControllerAnswer {
      * @param handOver the sender, as master, is to hand over
      * @param hasFormerMembers only with a lease: replicas outside the SyncStateSet are still electable
      * @param groupMinimum the {@code minInSyncReplicas} of a broker that has no value of its own; 0: the leader does not decide it
+     * @param controllers the committed voters; empty: the leader has not named them over this connection
      */
     record Heartbeat(
             GroupView group,
@@ -32,10 +33,25 @@ public sealed interface ControllerAnswer {
             AckRule ackRule,
             Optional<HandOverOrder> handOver,
             boolean hasFormerMembers,
-            int groupMinimum)
+            int groupMinimum,
+            Optional<Members> controllers)
             implements ControllerAnswer {
         public Heartbeat(GroupView group, long leaseMs, AckRule ackRule, Optional<HandOverOrder> handOver) {
             this(group, leaseMs, ackRule, handOver, false, 1);
+        }
+
+        public Heartbeat(
+                GroupView group,
+                long leaseMs,
+                AckRule ackRule,
+                Optional<HandOverOrder> handOver,
+                boolean hasFormerMembers,
+                int groupMinimum) {
+            this(group, leaseMs, ackRule, handOver, hasFormerMembers, groupMinimum, Optional.empty());
+        }
+
+        public Heartbeat with(Optional<Members> named) {
+            return new Heartbeat(group, leaseMs, ackRule, handOver, hasFormerMembers, groupMinimum, named);
         }
 
         public Heartbeat {
@@ -45,8 +61,8 @@ public sealed interface ControllerAnswer {
         }
     }
 
-    /** The addresses of all controllers. */
-    record Members(List<String> addresses) implements ControllerAnswer {
+    /** The name of the controllers' cluster, and the addresses of its voters. */
+    record Members(String cluster, List<String> addresses) implements ControllerAnswer {
         public Members {
             addresses = List.copyOf(addresses);
         }

@@ -3,7 +3,6 @@ package io.mqcontroller.agent.core;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Finds the leader of the controllers, and keeps the agent's only connection to it. A controller that does not lead
@@ -35,13 +34,11 @@ final class LeaderSearch {
 
     private final SharedState shared;
     private final LeaderLatency latency;
-    private List<String> configured = List.of();
-    /** As the leader has named them last: all of the configured ones may have been replaced. */
-    private List<String> members = List.of();
-    /** Both. */
-    private List<String> addresses = List.of();
+    private final DialOrder addresses = new DialOrder();
 
-    private int next;
+    /** The connection over which the leader has named the controllers last. */
+    private long namedOver = NO_CONNECTION;
+
     private String address = "";
     private long connection;
     private long lastConnection;
@@ -59,6 +56,7 @@ final class LeaderSearch {
     private long dueMs = Long.MAX_VALUE;
     private int dialsInRound;
     private long pauseMs = MIN_PAUSE_MS;
+    private boolean stopped;
 
     /** Controllers that were lost or did not answer, and when that was. */
     private final SortedMap<String, Long> silentSinceMs = new TreeMap<>();
@@ -91,8 +89,9 @@ final class LeaderSearch {
         latency = new LeaderLatency(shared);
     }
 
-    void start(List<String> resolved) {
-        know(resolved, members);
+    void start(List<String> seeds, ControllerList remembered) {
+        addresses.setSeeds(seeds);
+        addresses.setControllers(remembered);
         dueMs = shared.nowMs;
     }
 
@@ -101,30 +100,37 @@ final class LeaderSearch {
         if (resolved.isEmpty()) {
             return;
         }
-        know(resolved, members);
+        addresses.setSeeds(resolved);
         if (standing == Standing.NONE) {
             dueMs = Math.min(dueMs, shared.nowMs);
         }
     }
 
-    /** Takes the addresses that the leader has told, beside those of the configuration. */
-    void onMembers(List<String> told) {
-        know(configured, told.stream().filter(member -> !member.isEmpty()).toList());
+    /** Takes the controllers from a response over the present connection. They replace those that were known. */
+    void onMembers(ControllerAnswer.Members named) {
+        if (named.addresses().isEmpty()) {
+            return;
+        }
+        ControllerList before = addresses.controllers();
+        // A leader that removes itself no longer names the address at which it was reached.
+        boolean direct = named.addresses().contains(address) || (namedOver == connection && before.direct());
+        namedOver = connection;
+        ControllerList now = new ControllerList(named.cluster(), named.addresses(), direct);
+        if (!now.equals(before)) {
+            addresses.setControllers(now);
+        }
+        if (!now.members().equals(before.members())) {
+            shared.actions.note(
+                    AgentAction.Note.Kind.CONTROLLER, "the controllers are " + String.join(", ", now.members()));
+        }
     }
 
-    private void know(List<String> newConfigured, List<String> newMembers) {
-        configured = newConfigured;
-        members = newMembers;
-        addresses =
-                Stream.concat(configured.stream(), members.stream()).distinct().toList();
-    }
-
-    List<String> members() {
-        return members;
+    ControllerList controllers() {
+        return addresses.controllers();
     }
 
     boolean hasAddresses() {
-        return !addresses.isEmpty();
+        return addresses.size() > 0 && !stopped;
     }
 
     boolean isWithLeader() {
@@ -190,6 +196,7 @@ final class LeaderSearch {
     private void settle() {
         standing = Standing.WITH_LEADER;
         dueMs = Long.MAX_VALUE;
+        addresses.onLeaderFound();
         outcomes.clear();
         dialsInRound = 0;
         pauseMs = MIN_PAUSE_MS;
@@ -316,7 +323,7 @@ final class LeaderSearch {
         leave("the agent stops");
         hangUpLeft();
         dueMs = Long.MAX_VALUE;
-        addresses = List.of();
+        stopped = true;
     }
 
     private void leave(String why) {
@@ -342,7 +349,11 @@ final class LeaderSearch {
             outcomes.put(address, NO_ANSWER);
             silentSinceMs.put(address, shared.nowMs);
             lateGreetings.merge(address, 1, Integer::sum);
-            lateInARow++;
+            if (addresses.isReserve(address)) {
+                addresses.pauseReserve(shared.nowMs);
+            } else {
+                lateInARow++;
+            }
             moveTo("", "no greeting from " + address);
             return true;
         }
@@ -358,7 +369,7 @@ final class LeaderSearch {
     }
 
     private void dialNextOrPause() {
-        if (addresses.isEmpty()) {
+        if (!hasAddresses()) {
             dueMs = Long.MAX_VALUE;
             return;
         }
@@ -366,18 +377,11 @@ final class LeaderSearch {
     }
 
     private String nextAddress() {
-        for (int i = 0; i < addresses.size(); i++) {
-            String candidate = addresses.get((next + i) % addresses.size());
-            if (!isSilent(candidate, SILENT_FOR_MS)) {
-                next += i + 1;
-                return candidate;
-            }
-        }
-        return addresses.get(next++ % addresses.size());
+        return addresses.next(shared.nowMs, candidate -> isSilent(candidate, SILENT_FOR_MS));
     }
 
     private void dialNext() {
-        if (addresses.isEmpty()) {
+        if (!hasAddresses()) {
             dueMs = Long.MAX_VALUE;
             return;
         }
@@ -385,7 +389,7 @@ final class LeaderSearch {
     }
 
     private int lateRounds() {
-        return lateInARow / addresses.size();
+        return lateInARow / addresses.preferredCount();
     }
 
     /** A round is as many dials as there are addresses, and one more for a hint. */

@@ -1,8 +1,8 @@
 package io.mqcontroller.agent.core;
 
 /**
- * Sends periodic requests to the leader: for the group and the list of controllers, as a safety net under heartbeats
- * and pushes; and for an election, as long as there is no master.
+ * Sends periodic requests to the leader: for the group, as a safety net under heartbeats and pushes; for the list of controllers, unless
+ * the responses to heartbeats have it; and for an election, as long as there is no master.
  */
 final class PeriodicRequests implements AgentTask {
     private static final long FIRST_ELECTION_RETRY_MS = 1_000;
@@ -17,6 +17,7 @@ final class PeriodicRequests implements AgentTask {
     private long clusterDueMs = Long.MAX_VALUE;
     private long electDueMs = Long.MAX_VALUE;
     private long warningDueMs = SharedState.NEVER;
+    private boolean pollsControllers = true;
 
     PeriodicRequests(SharedState shared, LeaderSearch search, Requests requests, RoleSwitch roles) {
         this.shared = shared;
@@ -30,6 +31,18 @@ final class PeriodicRequests implements AgentTask {
         clusterDueMs = shared.nowMs;
         // The recorded master that restarted is elected anew without being asked for, once it has sent a heartbeat.
         electDueMs = shared.nowMs + (shared.view.master() == shared.brokerId ? RESTARTED_WAIT_MS : 0);
+    }
+
+    /** A leader of 0.7.0 names the controllers only when it is asked. */
+    void setPollsControllers(boolean polls) {
+        pollsControllers = polls;
+    }
+
+    /** Any controller responds to that poll, without a proof that it leads, so the list of a heartbeat takes precedence. */
+    void onPolled(ControllerAnswer.Members members) {
+        if (pollsControllers) {
+            search.onMembers(members);
+        }
     }
 
     /** Logs what a first election waits for, because that may be an operator. */
@@ -54,7 +67,7 @@ final class PeriodicRequests implements AgentTask {
         if (!search.isWithLeader() || !shared.isRegistered() || shared.stopping) {
             return Long.MAX_VALUE;
         }
-        long dueMs = Math.min(groupDueMs, clusterDueMs);
+        long dueMs = pollsControllers ? Math.min(groupDueMs, clusterDueMs) : groupDueMs;
         return wantsElection() ? Math.min(dueMs, electDueMs) : dueMs;
     }
 
@@ -75,7 +88,7 @@ final class PeriodicRequests implements AgentTask {
             groupDueMs = shared.nowMs + settings.get(AgentKeys.GROUP_POLL_MS);
             requests.ask(new ControllerRequest.GetGroup());
         }
-        if (shared.nowMs >= clusterDueMs) {
+        if (pollsControllers && shared.nowMs >= clusterDueMs) {
             clusterDueMs = shared.nowMs + settings.get(AgentKeys.CONTROLLERS_POLL_MS);
             requests.ask(new ControllerRequest.GetCluster());
         }

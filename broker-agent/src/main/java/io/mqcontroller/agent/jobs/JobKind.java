@@ -19,6 +19,7 @@ public enum JobKind implements Executor {
     /** More often than a disconnected slave is removed from the SyncStateSet, because the cause may be this store. */
     PROBE_STORE(DISK, 500, "the probe of the store"),
     RESOLVE_CONTROLLERS(NETWORK, 30_000, "the lookup of the controllers"),
+    STORE_CONTROLLERS(DISK, 10_000, "the update of the file of controllers"),
     SAMPLE_PROGRESS(NETWORK, 1_000, "the report of long steps"),
     STORE_IDENTITY(DISK, "the update of the identity file"),
     PROBE_MASTER_PORT(NETWORK, "the probe of the master's port"),

@@ -2,7 +2,6 @@ package io.mqcontroller.agent.runtime;
 
 import io.mqcontroller.agent.core.AgentCore;
 import io.mqcontroller.agent.core.AgentEvent;
-import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.AgentState;
 import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.core.BrokerReport;
@@ -12,6 +11,7 @@ import io.mqcontroller.agent.core.SlaveProgress;
 import io.mqcontroller.agent.core.Unfitness;
 import io.mqcontroller.agent.core.replica.AgentListener;
 import io.mqcontroller.agent.core.replica.LogPosition;
+import io.mqcontroller.agent.jobs.Job;
 import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.jobs.JobScope;
 import io.mqcontroller.agent.jobs.OwnThread;
@@ -27,7 +27,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +41,7 @@ public final class BrokerAgent {
     private static final int MAX_MAIL = 10_000;
 
     private static final long ANNOUNCE_STOP_MS = 200;
+    private static final long UNTIL_WOKEN_MS = TimeUnit.HOURS.toMillis(1);
 
     private final AgentConfig config;
     private final BrokerReplica replica;
@@ -53,6 +53,7 @@ public final class BrokerAgent {
     private final AtomicBoolean looksSoon = new AtomicBoolean();
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final JobScope jobs = new JobScope();
+    private final Job storeControllers = jobs.add(JobKind.STORE_CONTROLLERS);
     private final PeerQuestions peers;
     private final StoreProbe probe;
     private final Controllers controllers;
@@ -63,30 +64,26 @@ public final class BrokerAgent {
     private long revokedEpoch;
     private volatile AgentStatus status;
     private volatile Runnable whenRoleChanges = () -> {};
-    private volatile List<String> members = List.of();
     private volatile List<ReplicaView> replicas = List.of();
     private volatile boolean ended;
     private volatile boolean failed;
 
-    /**
-     * @param permit the permit that the broker asks
-     * @param controllerAddr the value of this key now, for it may be changed while the broker runs
-     */
+    /** @param permit the permit that the broker asks */
     public BrokerAgent(
             AgentConfig config,
             BrokerReplica replica,
             WritePermit permit,
-            Supplier<String> controllerAddr,
+            Controllers controllers,
             ControllerAccess access,
             AgentListener listener) {
-        this(config, replica, permit, controllerAddr, access, JobKind.RESOLVE_CONTROLLERS.periodMs(), listener);
+        this(config, replica, permit, controllers, access, JobKind.RESOLVE_CONTROLLERS.periodMs(), listener);
     }
 
     BrokerAgent(
             AgentConfig config,
             BrokerReplica replica,
             WritePermit permit,
-            Supplier<String> controllerAddr,
+            Controllers controllers,
             ControllerAccess access,
             long resolvePeriodMs,
             AgentListener listener) {
@@ -99,8 +96,8 @@ public final class BrokerAgent {
         ControllerCodec codec = new ControllerCodec(config, replica::describe);
         peers = new PeerQuestions(codec.group(), replica, this::tell);
         probe = new StoreProbe(replica);
-        controllers = new Controllers(controllerAddr, config.get(AgentKeys.LOOK_UP_CONTROLLERS));
-        link = new ControllerLink(codec, replica, access, text -> listener.warn(text, null), this::tell);
+        this.controllers = controllers;
+        link = new ControllerLink(codec, replica, controllers, access, text -> listener.warn(text, null), this::tell);
         executor = new ActionExecutor(
                 new ActionExecutor.Parts(config, link, replica, permit, clock, peers, probe, listener),
                 this::tell,
@@ -144,11 +141,15 @@ public final class BrokerAgent {
         probe.run();
         replica.findLastWriter(config.settings().address());
         String checkCode = config.settings().address() + ";" + System.currentTimeMillis();
-        tell(new AgentEvent.Started(identity, checkCode, controllers.now(), report()));
+        tell(new AgentEvent.Started(identity, checkCode, controllers.seeds(), controllers.named(), report()));
+        storeControllers.start(() -> {
+            controllers.save();
+            return UNTIL_WOKEN_MS;
+        });
         thread.start();
         jobs.add(JobKind.PROBE_STORE).repeat(probe::run);
         jobs.add(JobKind.RESOLVE_CONTROLLERS).startAfter(resolvePeriodMs, () -> {
-            tell(new AgentEvent.ControllersResolved(controllers.now()));
+            tell(new AgentEvent.ControllersResolved(controllers.seeds()));
             return resolvePeriodMs;
         });
     }
@@ -177,11 +178,11 @@ public final class BrokerAgent {
         return peers.ping();
     }
 
-    /** The configured addresses of the controllers, then their leader and those that it has told. May wait for the name service. */
+    /** The addresses at which a leader of the controllers can be expected, and that of the present one. May wait for the name service. */
     public List<String> controllers() {
         List<String> leader =
                 Stream.ofNullable(status).map(AgentStatus::controller).toList();
-        return Stream.of(controllers.now(), leader, members)
+        return Stream.of(controllers.current(), leader)
                 .flatMap(List::stream)
                 .filter(address -> !address.isEmpty())
                 .distinct()
@@ -292,7 +293,9 @@ public final class BrokerAgent {
         if (before == null || before.state() != status.state() || before.roleEpoch() != status.roleEpoch()) {
             whenRoleChanges.run();
         }
-        members = core.members();
+        if (controllers.learn(core.controllers())) {
+            storeControllers.wake();
+        }
         replicas = core.replicas();
         executor.brokerId(status.brokerId());
     }

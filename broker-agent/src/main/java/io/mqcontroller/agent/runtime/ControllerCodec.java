@@ -4,6 +4,7 @@ import io.mqcontroller.agent.core.AckRule;
 import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.AgentSettings;
 import io.mqcontroller.agent.core.ControllerAnswer;
+import io.mqcontroller.agent.core.ControllerList;
 import io.mqcontroller.agent.core.ControllerRequest;
 import io.mqcontroller.agent.core.GroupView;
 import io.mqcontroller.agent.core.HandOverOrder;
@@ -19,6 +20,7 @@ import io.mqcontroller.proto.controller.BrokerEndedRequest;
 import io.mqcontroller.proto.controller.Candidacy;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ClientHello;
+import io.mqcontroller.proto.controller.ClusterReply;
 import io.mqcontroller.proto.controller.ClusterRequest;
 import io.mqcontroller.proto.controller.ControllerMember;
 import io.mqcontroller.proto.controller.DurabilitySettings;
@@ -43,6 +45,7 @@ import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.shared.broker.MessageBounds;
 import io.mqcontroller.shared.broker.PeerProfile;
 import io.mqcontroller.shared.broker.ReplicationTlsMode;
+import io.mqcontroller.shared.net.Addresses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -297,6 +300,19 @@ public final class ControllerCodec {
                 .setSyncStateSetEpoch(Math.max(0, view.syncStateSet().epoch()));
     }
 
+    /** Leaves out what is no address, and a name that is too long or not one line. */
+    static ControllerAnswer.Members members(ClusterReply reply) {
+        String cluster = reply.getControllerCluster();
+        return new ControllerAnswer.Members(
+                cluster.matches(".{1,255}") ? cluster : "",
+                reply.getMembersList().stream()
+                        .map(ControllerMember::getAddress)
+                        .filter(Addresses::isValid)
+                        .distinct()
+                        .limit(ControllerList.MAX_MEMBERS)
+                        .toList());
+    }
+
     /** Reads an answer. An answer of an unknown kind counts as "not done". */
     static ControllerAnswer answer(ServerFrame frame) {
         if (frame.getStatus().getCode() != StatusCode.OK) {
@@ -320,10 +336,7 @@ public final class ControllerCodec {
                         order(frame.getHeartbeat()),
                         frame.getHeartbeat().getHasFormerMembers(),
                         frame.getHeartbeat().getGroupMinimum());
-            case CLUSTER ->
-                new ControllerAnswer.Members(frame.getCluster().getMembersList().stream()
-                        .map(ControllerMember::getAddress)
-                        .toList());
+            case CLUSTER -> members(frame.getCluster());
             default ->
                 new ControllerAnswer.NotDone(
                         ControllerAnswer.Reason.OTHER, "an answer of kind " + frame.getKindCase(), "");

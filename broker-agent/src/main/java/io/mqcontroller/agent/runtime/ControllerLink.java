@@ -28,6 +28,7 @@ import java.util.function.Function;
 final class ControllerLink implements AutoCloseable {
     private final ControllerCodec codec;
     private final BrokerReplica replica;
+    private final Controllers controllers;
     private final ControllerAccess access;
     private final Consumer<String> complaints;
     private final Consumer<AgentEvent> mailbox;
@@ -46,9 +47,11 @@ final class ControllerLink implements AutoCloseable {
     ControllerLink(
             ControllerCodec codec,
             BrokerReplica replica,
+            Controllers controllers,
             ControllerAccess access,
             Consumer<String> complaints,
             Consumer<AgentEvent> mailbox) {
+        this.controllers = controllers;
         this.access = access;
         this.complaints = complaints;
         this.codec = codec;
@@ -74,7 +77,7 @@ final class ControllerLink implements AutoCloseable {
     }
 
     void dial(AgentAction.Dial action) {
-        ClientFrame.Builder hello = ControllerCodec.hello(softwareVersion()).toBuilder();
+        ClientFrame.Builder hello = controllers.hello(action.address(), softwareVersion()).toBuilder();
         hello.getHelloBuilder().setReplicaSecret(secret);
         ControllerConnection connection =
                 new ControllerConnection(action.address(), access, hello.build(), new Incoming(action.connection()));
@@ -133,6 +136,9 @@ final class ControllerLink implements AutoCloseable {
         private final long number;
         private volatile String node = "";
 
+        /** The leader sends only changes, and the core ignores some responses, so each response to a heartbeat gets the list. */
+        private Optional<ControllerAnswer.Members> members = Optional.empty();
+
         Incoming(long number) {
             this.number = number;
         }
@@ -168,6 +174,13 @@ final class ControllerLink implements AutoCloseable {
                             handler -> handler.onLostTails(frame.getHeartbeat().getLostTailsList()));
                 }
                 ControllerAnswer answer = ControllerCodec.answer(frame);
+                if (answer instanceof ControllerAnswer.Heartbeat heartbeat) {
+                    if (frame.getHeartbeat().hasControllers()) {
+                        members = Optional.of(
+                                ControllerCodec.members(frame.getHeartbeat().getControllers()));
+                    }
+                    answer = heartbeat.with(members);
+                }
                 mailbox.accept(new AgentEvent.Answered(number, frame.getRequestId(), answer));
             } else if (frame.hasChanged()) {
                 mailbox.accept(new AgentEvent.Pushed(number, ControllerCodec.view(frame.getChanged())));

@@ -48,7 +48,7 @@ public final class HostTrust {
     }
 
     private boolean isController(InetAddress host) {
-        return new Controllers(controllerAddr, false)
-                .now().stream().anyMatch(address -> HostLookup.leadsTo(address, host::equals));
+        return Controllers.parse(controllerAddr).stream()
+                .anyMatch(address -> HostLookup.leadsTo(address, host::equals));
     }
 }

@@ -1,6 +1,5 @@
 package io.mqcontroller.agent.runtime;
 
-import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.reports.Work;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.GroupName;
@@ -10,7 +9,6 @@ import io.mqcontroller.proto.controller.WorkProgress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -31,17 +29,12 @@ public final class StartReporter implements Consumer<List<WorkProgress>> {
     private long dueAfterMs = PERIOD_MS;
 
     public StartReporter(
-            String cluster,
-            String brokerName,
-            String address,
-            AgentConfig config,
-            Supplier<String> controllerAddr,
-            ControllerAccess access) {
+            String cluster, String brokerName, String address, Controllers controllers, ControllerAccess access) {
         broker = StartingBroker.newBuilder()
                 .setGroup(GroupName.newBuilder().setCluster(cluster).setBrokerName(brokerName))
                 .setAddress(address)
                 .build();
-        controllers = new Controllers(controllerAddr, config.get(AgentKeys.LOOK_UP_CONTROLLERS));
+        this.controllers = controllers;
         this.access = access;
     }
 
@@ -63,7 +56,7 @@ public final class StartReporter implements Consumer<List<WorkProgress>> {
                     .setRequestId(REQUEST_ID)
                     .setStarting(broker.toBuilder().addAllWork(steps))
                     .build();
-            controllers.now().forEach(controller -> open.add(new Report(controller, frame)));
+            controllers.addresses().forEach(controller -> open.add(new Report(controller, frame)));
             open.forEach(report -> report.connection.open());
         }
     }
@@ -74,7 +67,8 @@ public final class StartReporter implements Consumer<List<WorkProgress>> {
 
         Report(String controller, ClientFrame frame) {
             this.frame = frame;
-            connection = new ControllerConnection(controller, access, ControllerCodec.hello("starting broker"), this);
+            connection = new ControllerConnection(
+                    controller, access, controllers.hello(controller, "starting broker"), this);
         }
 
         @Override

@@ -70,8 +70,8 @@ final class AgentHarness {
     }
 
     AgentHarness start(Identity identity) {
-        return on(
-                new AgentEvent.Started(Optional.ofNullable(identity), "b1:10911;77", List.of(LEADER, OTHER), report()));
+        return on(new AgentEvent.Started(
+                Optional.ofNullable(identity), "b1:10911;77", List.of(LEADER, OTHER), ControllerList.NONE, report()));
     }
 
     BrokerReport report() {
@@ -144,7 +144,7 @@ final class AgentHarness {
                         new ControllerAnswer.NotDone(ControllerAnswer.Reason.NO_ELIGIBLE_REPLICA, "", "")));
             } else if (ask.content() instanceof ControllerRequest.GetCluster) {
                 on(new AgentEvent.Answered(
-                        connection, ask.request(), new ControllerAnswer.Members(List.of(LEADER, OTHER))));
+                        connection, ask.request(), new ControllerAnswer.Members("", List.of(LEADER, OTHER))));
             } else {
                 unanswered.add(ask);
                 continue;

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 class DispatchTest {
     private static List<AgentEvent> oneOfEach(AgentHarness agent) {
         return List.of(
-                new AgentEvent.Started(Optional.of(identity(1)), "x;1", List.of(LEADER), agent.report()),
+                new AgentEvent.Started(
+                        Optional.of(identity(1)), "x;1", List.of(LEADER), ControllerList.NONE, agent.report()),
                 new AgentEvent.Tick(agent.report()),
                 new AgentEvent.Woken(),
                 new AgentEvent.ControllersResolved(List.of(OTHER)),

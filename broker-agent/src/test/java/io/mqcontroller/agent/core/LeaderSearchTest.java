@@ -307,7 +307,8 @@ class LeaderSearchTest {
 
     @Test
     void firstResolutionMayComeLate() {
-        agent.on(new AgentEvent.Started(Optional.of(identity(1)), "x;1", List.of(), agent.report()));
+        agent.on(new AgentEvent.Started(
+                Optional.of(identity(1)), "x;1", List.of(), ControllerList.NONE, agent.report()));
         assertFalse(agent.did(AgentAction.Dial.class));
         agent.on(new AgentEvent.ControllersResolved(List.of("n5:1")));
         assertEquals("n5:1", agent.last(AgentAction.Dial.class).address());
@@ -316,7 +317,7 @@ class LeaderSearchTest {
     @Test
     void addressesThatControllersTellAreDialedToo() {
         agent.registered(view(2, 5, 8, 2));
-        agent.answer(ControllerRequest.GetCluster.class, new ControllerAnswer.Members(List.of("n9:1", LEADER)));
+        agent.answer(ControllerRequest.GetCluster.class, new ControllerAnswer.Members("", List.of("n9:1", LEADER)));
         assertEquals(Set.of(LEADER, OTHER, "n9:1"), dialedWhileAllRefuse());
     }
 
@@ -324,7 +325,7 @@ class LeaderSearchTest {
     @Test
     void toldAddressesOutlastAResolutionOfTheConfiguredOnes() {
         agent.registered(view(2, 5, 8, 2));
-        agent.answer(ControllerRequest.GetCluster.class, new ControllerAnswer.Members(List.of("n9:1")));
+        agent.answer(ControllerRequest.GetCluster.class, new ControllerAnswer.Members("", List.of("n9:1")));
         agent.on(new AgentEvent.ControllersResolved(List.of(OTHER)));
         assertEquals(Set.of(OTHER, "n9:1"), dialedWhileAllRefuse());
     }
@@ -332,7 +333,7 @@ class LeaderSearchTest {
     @Test
     void aToldAddressIsForgottenWhenItIsNoMemberAnyMore() {
         agent.registered(view(2, 5, 8, 2));
-        agent.answer(ControllerRequest.GetCluster.class, new ControllerAnswer.Members(List.of("n9:1", LEADER)));
+        agent.answer(ControllerRequest.GetCluster.class, new ControllerAnswer.Members("", List.of("n9:1", LEADER)));
         // Until the leader was asked again.
         agent.pass(11_000);
         assertEquals(Set.of(LEADER, OTHER), dialedWhileAllRefuse());

@@ -151,11 +151,17 @@ class BrokerAgentTest {
 
     /** The companion gets them, and only the leader listens to it. */
     @Test
-    void theControllersIncludeThoseThatTheConfigurationLacks() throws IOException {
-        awaitLeaderThroughFollower();
+    void theControllersAreThoseThatTheLeaderNames() throws IOException {
+        try (FakeController follower = new FakeController()) {
+            follower.follow(controller.address());
+            startAgent(follower.address());
+            awaitThat(() -> agent.controllers().equals(List.of(controller.address())));
+        }
     }
 
-    private void awaitLeaderThroughFollower() throws IOException {
+    @Test
+    void theControllersIncludeTheLeaderBeforeItHasListedThem() throws IOException {
+        controller.withholdMembers();
         try (FakeController follower = new FakeController()) {
             follower.follow(controller.address());
             startAgent(follower.address());
@@ -164,9 +170,17 @@ class BrokerAgentTest {
     }
 
     @Test
-    void theControllersIncludeTheLeaderBeforeItHasListedThem() throws IOException {
-        controller.withholdMembers();
-        awaitLeaderThroughFollower();
+    void aRestartedBrokerNeedsNoneOfItsSeeds() throws IOException {
+        String seed;
+        try (FakeController follower = new FakeController()) {
+            seed = follower.address();
+            follower.follow(controller.address());
+            startAgent(seed);
+            awaitThat(() -> Files.exists(folder.resolve("controllers")));
+            agent.close();
+        }
+        startAgent(seed);
+        awaitThat(() -> agent.status() != null && agent.status().controller().equals(controller.address()));
     }
 
     @Test
@@ -242,7 +256,12 @@ class BrokerAgentTest {
                 new AgentConfig.Host("c", "b", "127.0.0.1:10911", "127.0.0.1:10912", folder.resolve("brokerIdentity")),
                 properties);
         agent = new BrokerAgent(
-                config, broker, permit, () -> controllers, ControllerAccess.PLAIN, new PrintingListener());
+                config,
+                broker,
+                permit,
+                new Controllers(() -> controllers, false, folder),
+                ControllerAccess.PLAIN,
+                new PrintingListener());
         agent.start();
     }
 

@@ -181,7 +181,7 @@ class ControllerMessagesGoldenTest {
         assertEquals(new ControllerAnswer.Group(VIEW), answer("group {" + GROUP + "}"));
         assertEquals(new ControllerAnswer.Group(VIEW), answer("elect_master {" + GROUP + "}"));
         assertEquals(
-                new ControllerAnswer.Members(List.of("c:1")),
+                new ControllerAnswer.Members("", List.of("c:1")),
                 answer("cluster { members { node_id: 'n0' address: 'c:1' } }"));
         assertEquals(
                 new ControllerAnswer.Heartbeat(

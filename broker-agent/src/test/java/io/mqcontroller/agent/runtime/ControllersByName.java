@@ -124,10 +124,13 @@ enum ControllersByName {
                     config,
                     new InMemoryBroker(permit),
                     permit,
-                    () -> {
-                        looks.incrementAndGet();
-                        return address;
-                    },
+                    new Controllers(
+                            () -> {
+                                looks.incrementAndGet();
+                                return address;
+                            },
+                            lookUp,
+                            folder),
                     ControllerAccess.PLAIN,
                     LOOK_PERIOD_MS,
                     new PrintingListener());

@@ -9,6 +9,7 @@ import io.mqcontroller.agent.core.AgentState;
 import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.core.BrokerReport;
 import io.mqcontroller.agent.core.ControllerAnswer;
+import io.mqcontroller.agent.core.ControllerList;
 import io.mqcontroller.agent.core.ControllerRequest;
 import io.mqcontroller.agent.core.GroupView;
 import io.mqcontroller.agent.core.ReplicaView;
@@ -60,7 +61,8 @@ final class AgentControl implements BrokerControl {
     @Override
     public void begin() {
         String code = broker.name + ";" + simulation.time().nowUs();
-        step(new AgentEvent.Started(broker.identity(), code, simulation.controllerNames(), report()));
+        step(new AgentEvent.Started(
+                broker.identity(), code, simulation.controllerNames(), ControllerList.NONE, report()));
     }
 
     @Override

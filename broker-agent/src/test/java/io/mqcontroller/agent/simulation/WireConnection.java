@@ -174,7 +174,7 @@ final class WireConnection {
                         service.assessedGroup(requests.groupRef(frame.getGroup().getGroup())),
                         AgentAnswers::assessed,
                         answer);
-            case CLUSTER -> answer.accept(new ControllerAnswer.Members(List.of()));
+            case CLUSTER -> answer.accept(new ControllerAnswer.Members("", List.of()));
             default -> throw new AssertionError("unhandled " + frame);
         }
     }

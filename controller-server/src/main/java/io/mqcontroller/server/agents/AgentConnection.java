@@ -19,6 +19,7 @@ import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.proto.frame.FrameFormat;
 import io.mqcontroller.proto.frame.FrameWriter;
 import io.mqcontroller.proto.frame.SecretProof;
+import io.mqcontroller.raft.core.Configuration;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.server.access.AccessControl;
 import io.mqcontroller.server.access.Caller;
@@ -76,6 +77,7 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
     private BooleanSupplier session = () -> true;
     private LeaderHint leaderAtHello = LeaderHint.getDefaultInstance();
     private AddressRanges toldRanges = AddressRanges.NONE;
+    private Configuration toldMembers = Configuration.NONE;
     private boolean ofAgent;
     /** The client has authenticated, or does not have to: it is told the leader, and gets pushes. */
     private boolean admitted;
@@ -292,6 +294,15 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
         }
     }
 
+    /** Only a leader that has proven its leadership since the heartbeat arrived accepts it, so the list is never an outdated one. */
+    private void addControllers(HeartbeatReply.Builder reply) {
+        Configuration members = router.committedMembers().orElse(toldMembers);
+        if (!members.equals(toldMembers)) {
+            toldMembers = members;
+            reply.setControllers(router.cluster(members));
+        }
+    }
+
     private void complete(ClientFrame frame, Supplier<ServerFrame.Builder> maker) {
         ServerFrame.Builder answer;
         try {
@@ -302,6 +313,7 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
         }
         if (answer.hasHeartbeat()) {
             addTrustedRanges(answer.getHeartbeatBuilder());
+            addControllers(answer.getHeartbeatBuilder());
         }
         ServerFrame written = addressed(frame, answer);
         if (written.getSerializedSize() > FrameFormat.MAX_PAYLOAD_BYTES) {

@@ -25,7 +25,9 @@ import io.mqcontroller.proto.controller.ServerHello;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.proto.frame.SecretProof;
 import io.mqcontroller.proto.release.Release;
+import io.mqcontroller.raft.core.Configuration;
 import io.mqcontroller.raft.core.NodeId;
+import io.mqcontroller.raft.core.RaftStatus;
 import io.mqcontroller.server.access.AccessControl;
 import io.mqcontroller.server.access.Caller;
 import io.mqcontroller.server.members.ControllerMembership;
@@ -42,6 +44,7 @@ import io.mqcontroller.server.port.PortTls;
 import io.mqcontroller.shared.log.LogLimiter;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -289,7 +292,7 @@ final class AgentRouter {
                         answer,
                         service.assessedGroup(requests.groupRef(frame.getGroup().getGroup())),
                         AgentAnswers::assessed);
-            case CLUSTER -> answer.accept(this::cluster);
+            case CLUSTER -> answer.accept(() -> Replies.ok().setCluster(cluster(members.addresses())));
             case MEMBERS -> answer.accept(membership::members);
             case MEMBERSHIP -> answer(answer, frame, membership.serve(frame.getMembership(), requests.remote()));
             case OPERATOR -> answer(answer, frame, serve(frame.getOperator(), requests, caller));
@@ -339,12 +342,21 @@ final class AgentRouter {
                 answer.accept(failure == null ? () -> done : () -> failed(frame.getKindCase(), failure)));
     }
 
-    private ServerFrame.Builder cluster() {
-        ClusterReply.Builder cluster = ClusterReply.newBuilder();
-        members.addresses()
-                .forEach((id, address) -> cluster.addMembers(
-                        ControllerMember.newBuilder().setNodeId(id.value()).setAddress(address)));
-        return Replies.ok().setCluster(cluster);
+    /** The configuration of this controller, unless that is not committed yet. */
+    Optional<Configuration> committedMembers() {
+        RaftStatus now = members.status().get();
+        return now.configurationIndex() <= now.commitIndex() ? Optional.of(now.configuration()) : Optional.empty();
+    }
+
+    ClusterReply cluster(Configuration configuration) {
+        return cluster(members.addressesIn(configuration));
+    }
+
+    private ClusterReply cluster(SortedMap<NodeId, String> addresses) {
+        ClusterReply.Builder cluster = ClusterReply.newBuilder().setControllerCluster(members.group());
+        addresses.forEach((id, address) -> cluster.addMembers(
+                ControllerMember.newBuilder().setNodeId(id.value()).setAddress(address)));
+        return cluster.build();
     }
 
     /** Answers a request that failed with an exception; it may have taken effect before. */

@@ -40,7 +40,10 @@ public record ControllerMembers(
 
     /** The addresses for brokers of all members that can lead; learners can't. */
     public SortedMap<NodeId, String> addresses() {
-        Configuration now = status.get().configuration();
+        return addressesIn(status.get().configuration());
+    }
+
+    public SortedMap<NodeId, String> addressesIn(Configuration now) {
         if (now.members().isEmpty()) {
             return told;
         }

@@ -80,6 +80,8 @@ public enum BrokerState {
 
     /** A rebuild keeps it. */
     IDENTITY(LOCAL, "brokerIdentity", ""),
+    /** A rebuild keeps them, because {@code controllerAddr} may name only machines that are gone. */
+    CONTROLLERS(LOCAL, "controllers", ""),
     /** With {@code checkpoint-parts}, the list of the store's volumes, and {@code checkpoint-progress}, earlier positions of its services. */
     RECOVERY_CHECKPOINT(LOCAL, "checkpoint", ""),
     PROCESS_FILES(LOCAL, "abort lock companion agent-probe", ""),

@@ -41,6 +41,7 @@ public record StoreSetAside(StoreFiles store) {
     /** An unmodified slave does not replicate users and ACLs. */
     private static final Set<BrokerState> KEPT = EnumSet.of(
             BrokerState.IDENTITY,
+            BrokerState.CONTROLLERS,
             BrokerState.TRUNCATED_MESSAGES,
             BrokerState.PROCESS_FILES,
             BrokerState.RUNTIME_SETTINGS,

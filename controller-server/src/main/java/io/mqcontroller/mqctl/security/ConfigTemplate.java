@@ -23,11 +23,18 @@ import java.util.regex.Pattern;
 final class ConfigTemplate {
     private static final Pattern KEY_AND_COMMENT = Pattern.compile("([\\w.]+).*?(?:\\s(#.*))?");
 
+    private static final String ADDED = "# Added by mqctl security.";
+
+    static final ConfigTemplate EMPTY = new ConfigTemplate();
+
     private final List<String> lines;
     private final SortedMap<String, String> values = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
-    /** @param reserved keys that the file must not have, beside those of TLS: its values would be lost without notice */
-    ConfigTemplate(Path file, Collection<String> reserved) throws CallException {
+    private ConfigTemplate() {
+        lines = List.of();
+    }
+
+    private ConfigTemplate(Path file) throws CallException {
         try {
             byte[] bytes = RewrittenFile.of(ConfigFile.bytesOf(file)).bytes();
             values.putAll(ConfigFile.parse(bytes).values());
@@ -40,6 +47,11 @@ final class ConfigTemplate {
         } catch (IOException | IllegalArgumentException e) {
             throw new CallException(ExitCode.USAGE, "cannot read " + file + ": " + e);
         }
+    }
+
+    /** @param reserved keys that the file must not have, beside those of TLS: its values would be lost without notice */
+    ConfigTemplate(Path file, Collection<String> reserved) throws CallException {
+        this(file);
         for (String key : values.keySet()) {
             if (key.toLowerCase(Locale.ROOT).startsWith("tls.")
                     || reserved.stream().anyMatch(key::equalsIgnoreCase)) {
@@ -50,6 +62,11 @@ final class ConfigTemplate {
         }
     }
 
+    /** Reads a file that already has its security settings. */
+    static ConfigTemplate generated(Path file) throws CallException {
+        return new ConfigTemplate(file);
+    }
+
     Map<String, String> values() {
         return Collections.unmodifiableMap(values);
     }
@@ -58,11 +75,18 @@ final class ConfigTemplate {
         return Optional.ofNullable(values.get(key)).filter(value -> !value.isEmpty());
     }
 
-    /** The text of the file with these values in place of its own. A trailing comment moves up, because RocketMQ would misread it. */
-    String with(Map<String, String> changes) {
+    /** Its values with these in place of its own. An empty one removes its key. */
+    SortedMap<String, String> valuesWith(Map<String, String> changes) {
         SortedMap<String, String> changed = new TreeMap<>(values);
         changed.keySet().removeIf(key -> changes.keySet().stream().anyMatch(key::equalsIgnoreCase));
         changed.putAll(changes);
+        changed.keySet().removeIf(key -> "".equals(changes.get(key)));
+        return changed;
+    }
+
+    /** The text of the file with these changes. A trailing comment moves up, because RocketMQ would misread it. */
+    String with(Map<String, String> changes) {
+        SortedMap<String, String> changed = valuesWith(changes);
         List<String> text = new ArrayList<>();
         for (String line : lines) {
             Matcher setting = KEY_AND_COMMENT.matcher(line);
@@ -74,7 +98,9 @@ final class ConfigTemplate {
                 text.add(RewrittenFile.line(key, changed.remove(key)));
             }
         }
-        text.add("\n# Added by mqctl security.");
+        if (!lines.isEmpty() && !lines.contains(ADDED)) {
+            text.add("\n" + ADDED);
+        }
         changed.forEach((key, value) -> text.add(RewrittenFile.line(key, value)));
         return String.join("\n", text) + "\n";
     }

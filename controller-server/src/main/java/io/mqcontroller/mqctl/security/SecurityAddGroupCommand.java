@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
 
@@ -35,8 +36,9 @@ public final class SecurityAddGroupCommand extends SecurityFilesCommand {
                 .orElseThrow(() -> new CallException(
                         ExitCode.PRECONDITION,
                         options.out + " has no group with a broker.conf; give the --out of \"mqctl security init\""));
-        Map<String, ConfigTemplate> groups = addGroups(folder, brokerKeys);
-        for (String directory : groups.keySet()) {
+        List<BrokerGroup> groups = addGroups(folder, brokerKeys, Set.of());
+        for (BrokerGroup group : groups) {
+            String directory = group.directory();
             if (Files.exists(options.out.resolve(directory))) {
                 throw new CallException(
                         ExitCode.PRECONDITION,

@@ -15,11 +15,13 @@ import io.mqcontroller.wire.tls.CertificateFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -47,7 +49,8 @@ abstract class SecurityFilesCommand extends SessionCommand {
             names = "--broker",
             paramLabel = "FILE",
             required = true,
-            description = "The broker.conf of a group; give one for each group.")
+            description =
+                    "The broker.conf of a group; give one for each group. With --machines, the first also serves all other groups.")
     private List<Path> brokerFiles = List.of();
 
     @Option(
@@ -90,12 +93,8 @@ abstract class SecurityFilesCommand extends SessionCommand {
                     .toList();
             Report report =
                     new Report(kind).field("folders", List.copyOf(written)).field("changed", changed);
-            changed.forEach(path -> report.line(path.toString()));
-            report.line(
-                    changed.isEmpty()
-                            ? options.out + " is up to date."
-                            : "Copy each directory to " + folder.installed("", "")
-                                    + " on its machine, as docs/install.md describes. Keep ca/ offline: renewals need it.");
+            changed.stream().filter(this::isForCopying).forEach(path -> report.line(path.toString()));
+            report.line(changed.isEmpty() ? options.out + " is up to date." : nextStep(folder));
             session().print(report);
             return ExitCode.OK.number();
         } catch (IOException e) {
@@ -103,58 +102,91 @@ abstract class SecurityFilesCommand extends SessionCommand {
         }
     }
 
+    boolean isForCopying(Path directory) {
+        return true;
+    }
+
+    String nextStep(CertificateFolder folder) {
+        return "Copy each directory to " + folder.installed("", "")
+                + " on its machine, as docs/security.md describes. Keep ca/ offline: renewals need it.";
+    }
+
     /** Checks all input before it writes the first file, and returns the directories. */
     abstract List<Path> write(ControllerConfig cluster, CertificateFolder folder) throws IOException, CallException;
 
-    /** Returns each group's template by the name of its directory. */
-    Map<String, ConfigTemplate> addGroups(CertificateFolder folder, Map<String, String> brokerKeys)
+    /**
+     * Adds the groups as holders of certificates.
+     *
+     * @param names the groups, each with the file that names it or else with the first; if empty, those that the files name
+     */
+    List<BrokerGroup> addGroups(CertificateFolder folder, Map<String, String> brokerKeys, Set<String> names)
             throws IOException, CallException {
-        Map<String, ConfigTemplate> groups = new LinkedHashMap<>();
-        ReplicationTlsChoice choice = new ReplicationTlsChoice(session(), existingBrokerFiles());
+        Map<Path, ConfigTemplate> templates = new HashMap<>();
+        Map<String, BrokerGroup> groups = new LinkedHashMap<>();
+        List<Map.Entry<String, Path>> wanted = new ArrayList<>();
         for (Path file : brokerFiles) {
             ConfigTemplate broker = new ConfigTemplate(file, brokerKeys.keySet());
             Optional<String> error = broker.find("masterLeaseMode").flatMap(BrokerConf::leaseModeError);
             if (error.isPresent()) {
                 throw new CallException(ExitCode.USAGE, file + ": " + error.get());
             }
-            GroupLimit group = new GroupLimit(
-                    Optional.of(clusterNameOf(broker)),
-                    broker.find("brokerName")
-                            .orElseThrow(
-                                    () -> new CallException(
-                                            ExitCode.USAGE,
-                                            file
-                                                    + " has no brokerName; set it, because each certificate is limited to one group")));
+            String name = broker.find("brokerName").orElse("");
+            if (names.isEmpty() ? !name.isEmpty() : names.contains(name)) {
+                wanted.add(Map.entry(name, file));
+            } else if (names.isEmpty()) {
+                throw new CallException(
+                        ExitCode.USAGE,
+                        file + " has no brokerName; set it, because each certificate is limited to one group");
+            } else if (!templates.isEmpty()) {
+                throw new CallException(
+                        ExitCode.USAGE, "no machine runs the group of " + file + "; correct its brokerName");
+            }
+            templates.put(file, broker);
+        }
+        for (String name : names) {
+            if (wanted.stream().noneMatch(entry -> entry.getKey().equals(name))) {
+                wanted.add(Map.entry(name, brokerFiles.getFirst()));
+            }
+        }
+        ReplicationTlsChoice choice = new ReplicationTlsChoice(session(), existingBrokerFiles());
+        for (Map.Entry<String, Path> entry : wanted) {
+            Path file = entry.getValue();
+            ConfigTemplate broker = Objects.requireNonNull(templates.get(file));
+            String cluster = broker.find("brokerClusterName").orElse("DefaultCluster");
+            GroupLimit group = new GroupLimit(Optional.of(cluster), entry.getKey());
             String directory = folder.addGroup(group);
-            if (groups.put(directory, broker) != null) {
+            if (groups.put(directory, new BrokerGroup(cluster, entry.getKey(), directory, broker)) != null) {
                 throw new CallException(
                         ExitCode.USAGE,
                         file + " is the second file for the group " + group + "; give one for each group");
             }
             choice.choose(
-                            clusterNameOf(broker) + "/" + group.brokerName(),
+                            cluster + "/" + group.brokerName(),
                             file,
                             options.out.resolve(directory).resolve("broker.conf"))
                     .ifPresent(mode -> replicationTls.put(directory, mode));
         }
-        return groups;
+        return List.copyOf(groups.values());
     }
 
+    /** @param commonKeys replace those of each group's template */
     void writeGroups(
             ControllerConfig cluster,
             CertificateFolder folder,
-            Map<String, ConfigTemplate> groups,
-            Map<String, String> brokerKeys)
+            List<BrokerGroup> groups,
+            Map<String, String> commonKeys)
             throws IOException {
-        for (Map.Entry<String, ConfigTemplate> group : groups.entrySet()) {
-            ConfigTemplate broker = group.getValue();
-            Map<String, String> keys = new HashMap<>(brokerKeys);
-            keys.put("brokerClusterName", clusterNameOf(broker));
-            keys.put("controllerAddr", broker.find("controllerAddr").orElse(addressesOf(cluster)));
-            Optional.ofNullable(replicationTls.get(group.getKey()))
+        for (BrokerGroup group : groups) {
+            Map<String, String> keys = new HashMap<>(commonKeys);
+            keys.put("brokerClusterName", group.cluster());
+            keys.put("brokerName", group.name());
+            keys.putIfAbsent(
+                    "controllerAddr", group.template().find("controllerAddr").orElse(addressesOf(cluster)));
+            Optional.ofNullable(replicationTls.get(group.directory()))
                     .ifPresent(mode -> keys.put(ReplicationTlsChoice.KEY, mode));
-            folder.writePrivate(group.getKey(), "broker.conf", broker.with(keys));
-            writeEnvironment(folder, group.getKey(), "broker.env");
+            folder.writePrivate(
+                    group.directory(), "broker.conf", group.template().with(keys));
+            writeEnvironment(folder, group.directory(), "broker.env");
         }
     }
 
@@ -196,10 +228,6 @@ abstract class SecurityFilesCommand extends SessionCommand {
         }
     }
 
-    private static String clusterNameOf(ConfigTemplate broker) {
-        return broker.find("brokerClusterName").orElse("DefaultCluster");
-    }
-
     static Map<String, String> brokerKeys(String innerSecret, String adminSecret) {
         return Map.of(
                 "useTLS", "true",
@@ -213,7 +241,7 @@ abstract class SecurityFilesCommand extends SessionCommand {
                         "{\"username\":\"" + BROKERS_ADMIN + "\",\"password\":\"" + adminSecret + "\"}");
     }
 
-    private static String addressesOf(ControllerConfig cluster) {
+    static String addressesOf(ControllerConfig cluster) {
         return cluster.advertised().values().stream().map(Object::toString).collect(Collectors.joining(";"));
     }
 

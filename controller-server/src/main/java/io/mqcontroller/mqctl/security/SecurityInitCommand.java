@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
         description = {
             "Writes all files for a new cluster that uses TLS and authentication from its first start.",
             "Each controller, each broker group, the name servers and each operator get a directory."
+                    + " With --machines, so does each machine, with a script that installs it."
         })
 public final class SecurityInitCommand extends SecurityUpdateCommand {
 

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -22,7 +23,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
  * {@code mqctl security update}: writes what the files of a secured cluster lack, and keeps its secrets. The controllers get no secret of
@@ -34,20 +37,30 @@ import picocli.CommandLine.Command;
         description = {
             "Creates the files of a secured cluster in --out, or brings them up to date with the given configurations.",
             "Adds new controllers, groups and operators, and renews the certificates that expire within 30 days. Keeps all"
-                    + " secrets, and deletes nothing. A second run changes nothing."
+                    + " secrets, and deletes only the generated files of machines that are no longer listed. A second run changes nothing."
         })
 public class SecurityUpdateCommand extends SecurityFilesCommand {
 
-    private static final String USERS = "users";
-    private static final String TOOLS = "tools.yml";
+    static final String USERS = "users";
+    static final String TOOLS = "tools.yml";
     private static final String CONTROLLER_CONF = "controller.conf";
     private static final String INITIAL_STATE = "controllerInitialClusterState";
-    private static final List<String> CONTROLLER_KEYS = List.of(
+    static final List<String> CONTROLLER_KEYS = List.of(
             "authenticationEnabled", "authenticationUserFile", "innerClientAuthenticationCredentials", "httpTlsMode");
     private static final Pattern PASSWORD = Pattern.compile("\"password\"\\s*:\\s*(\"(?:[^\"\\\\]|\\\\.)*\")");
     private static final int SECRET_BYTES = 24;
 
     private final SecureRandom random = new SecureRandom();
+
+    @Option(
+            names = "--machines",
+            paramLabel = "FILE",
+            description = "The machines, one on each line, such as \"10.0.0.1 zone=a namesrv broker=broker-a\"."
+                    + " Each gets a directory with all its files and a script that installs them.")
+    private @Nullable Path machinesFile;
+
+    @Option(names = "--renew", description = "Renew all certificates now.")
+    private boolean renew;
 
     public SecurityUpdateCommand() {
         super("SecurityUpdate");
@@ -55,6 +68,33 @@ public class SecurityUpdateCommand extends SecurityFilesCommand {
 
     SecurityUpdateCommand(String kind) {
         super(kind);
+    }
+
+    @Override
+    public Integer call() throws CallException {
+        if (machinesFile != null) {
+            if (options.installed != null && !options.installed.normalize().equals(MachineDirectories.INSTALLED)) {
+                throw new CallException(
+                        ExitCode.USAGE,
+                        "the machines' units expect their files in " + MachineDirectories.INSTALLED
+                                + "; omit --install-dir");
+            }
+            options.installed = MachineDirectories.INSTALLED;
+        }
+        return super.call();
+    }
+
+    @Override
+    boolean isForCopying(Path directory) {
+        return machinesFile == null || options.out.relativize(directory).getNameCount() > 1;
+    }
+
+    @Override
+    String nextStep(CertificateFolder folder) {
+        return machinesFile == null
+                ? super.nextStep(folder)
+                : "Copy each directory to its machine, and run its script \"install\" there. A running machine can skip"
+                        + " that if only other machines have changed. Keep ca/ offline: renewals need it.";
     }
 
     @Override
@@ -66,7 +106,17 @@ public class SecurityUpdateCommand extends SecurityFilesCommand {
         for (NodeId id : cluster.members().keySet()) {
             controllers.put(folder.add(RoleUri.CONTROLLER, id.value(), Optional.of(hostOf(cluster, id))), id);
         }
-        Map<String, ConfigTemplate> groups = addGroups(folder, brokerKeys);
+        List<Machine> machines = machinesFile == null ? List.of() : Machine.readAll(machinesFile);
+        List<BrokerGroup> groups = addGroups(folder, brokerKeys, Layout.groupsOf(machines));
+        Map<String, String> groupKeys = new HashMap<>(brokerKeys);
+        MachineDirectories directories = null;
+        if (machinesFile != null) {
+            Layout layout = Layout.of(machines, cluster, template, groups);
+            directories = new MachineDirectories(options.out, folder, layout);
+            groupKeys.put("enableControllerMode", "true");
+            groupKeys.put("controllerAddr", addressesOf(cluster));
+            groupKeys.put("namesrvAddr", layout.nameServers());
+        }
         String nameServer = folder.add(RoleUri.NAME_SERVER, RoleUri.NAME_SERVER, Optional.empty());
         for (String name : options.operators) {
             folder.add(CertificateOptions.OPERATOR, name, Optional.empty());
@@ -77,11 +127,13 @@ public class SecurityUpdateCommand extends SecurityFilesCommand {
         }
         if (existing.isEmpty()) {
             folder.makeIssuer();
+        } else if (renew) {
+            folder.readIssuer();
         }
-        List<Path> places = folder.writeOutdated();
+        List<Path> places = new ArrayList<>(renew ? folder.write() : folder.writeOutdated());
 
         // The groups come first, because a repeated run takes the brokers' secrets from their files.
-        writeGroups(cluster, folder, groups, brokerKeys);
+        writeGroups(cluster, folder, groups, groupKeys);
         writeEnvironment(folder, nameServer, NAME_SERVER_ENVIRONMENT);
         String users = writeOperators(folder, brokerKeys);
         boolean running = false;
@@ -92,6 +144,9 @@ public class SecurityUpdateCommand extends SecurityFilesCommand {
             writeController(
                     folder, controller.getKey(), template, ownKeys(cluster, controller.getValue(), template), running);
             folder.writePrivate(controller.getKey(), USERS, users);
+        }
+        if (directories != null) {
+            places.addAll(directories.write(cluster));
         }
         return places;
     }

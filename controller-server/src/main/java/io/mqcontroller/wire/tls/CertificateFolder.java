@@ -22,12 +22,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -260,6 +262,39 @@ public final class CertificateFolder {
     /** Writes a file that only its owner may read into a holder's directory. */
     public void writePrivate(String directory, String file, String text) throws IOException {
         replace(folder.resolve(directory).resolve(file), text, "rw-------");
+    }
+
+    /**
+     * Gives a directory these files, which only its owner may use; one that begins with {@code #!/} is executable.
+     *
+     * @param files the texts by their relative paths; without any, an empty directory is deleted too
+     * @param generated which other relative paths are deleted
+     */
+    public void mirror(Path directory, Map<String, String> files, Predicate<String> generated) throws IOException {
+        for (Map.Entry<String, String> file : files.entrySet()) {
+            Path path = directory.resolve(file.getKey());
+            Files.createDirectories(
+                    path.resolveSibling(""),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            replace(path, file.getValue(), file.getValue().startsWith("#!/") ? "rwx------" : "rw-------");
+        }
+        try (Stream<Path> existing = Files.walk(directory)) {
+            for (Path path : existing.sorted(Comparator.reverseOrder()).toList()) {
+                String name = directory.relativize(path).toString();
+                boolean wanted = files.keySet().stream()
+                        .anyMatch(file -> directory.resolve(file).startsWith(path));
+                if (!wanted && (generated.test(name) || (name.isEmpty() && isEmpty(path)))) {
+                    Files.delete(path);
+                    changed.add(path);
+                }
+            }
+        }
+    }
+
+    private static boolean isEmpty(Path directory) throws IOException {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.findAny().isEmpty();
+        }
     }
 
     /** Adds lines to the {@code tls.properties} of a holder, unless it sets their keys. */

@@ -356,7 +356,7 @@ check_service() {
     check_store
     # A stopped broker's companion may still hold the ports of an installed service.
     for port in "${ports[@]}"; do
-        [[ -f $etc/$conf || ! $(listeners "sport = :$port") ]] \
+        [[ $no_start || -f $etc/$conf || ! $(listeners "sport = :$port") ]] \
             || problem "$unit needs port $port, which is in use. Stop the program that \"ss -ltnp sport = :$port\" shows."
     done
     if restores && [[ $pid != 0 ]]; then
@@ -384,8 +384,9 @@ put_drop_in() {
 # These take effect without a restart.
 put_live_files() {
     local file
-    if ! getent passwd "$user" > /dev/null; then
+    if [[ $user != "$created_user" ]] && ! getent passwd "$user" > /dev/null; then
         echo "create $user"
+        created_user=$user
         getent group "$user" > /dev/null || act groupadd --system "$user"
         act useradd --system --gid "$user" --no-create-home --shell /usr/sbin/nologin "$user"
     fi
@@ -546,7 +547,7 @@ main() {
     find_java
     find_software
     stop_at_problems
-    local service reload=''
+    local service reload='' created_user=''
     for service in "${services[@]}"; do
         select_service "$service"
         check_service

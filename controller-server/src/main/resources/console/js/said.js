@@ -174,6 +174,10 @@ export const SAID = {
   },
   "RISK": {
     "MISSPELT_SETTING": "副本 {id} 的 broker.conf 中有配置未按字面生效：{warning}",
+    "SETTING_REJECTED": "副本 {ids} 拒绝了集中配置 {key}：{reason}",
+    "SETTINGS_UNRECORDED": "Controller 丢失了部分集中配置，这些配置在副本 {ids} 上仍然生效",
+    "RESTART_PENDING": "对 {keys} 的修改需要重启副本 {ids} 才能生效",
+    "SETTINGS_NOT_COVERED": "集中配置对副本 {ids} 不生效，因为这需要 0.8.0 或更高版本的 Agent",
     "SETTINGS_DIFFER": "各副本的 {key} 不一致（{byReplica}）",
     "BEING_ADDED": "该组正在加入，新的 Topic 暂时只读（自 {since|time} 起，操作人 {by}）",
     "BEING_RETIRED": "该组正在下线或已下线，它的 Topic 只读（自 {since|time} 起，操作人 {by}）",
@@ -193,7 +197,11 @@ export const SAID = {
   },
   "REMEDY": {
     "MISSPELT_SETTING": "修正 broker.conf，然后重启该 Broker",
-    "SETTINGS_DIFFER": "在每个副本上使用相同的值",
+    "SETTING_REJECTED": "用 mqctl config set 修正，或用 mqctl config unset 删除",
+    "SETTINGS_UNRECORDED": "在该 Broker 上用 mqbroker -p 列出这些配置，再用一条 mqctl config set 重新设置",
+    "RESTART_PENDING": "mqctl roll --pending-restart 只重启这些副本",
+    "SETTINGS_NOT_COVERED": "把相同的值写入它的 broker.conf，或使用当前版本的 Agent 运行该 Broker",
+    "SETTINGS_DIFFER": "用 mqctl config set {key} VALUE --group GROUP 统一取值；不能集中配置时，修改每个 broker.conf 并重启",
     "BEING_ADDED": "如果命令已经结束，请重新执行 mqctl group add GROUP",
     "BEING_RETIRED": "如果命令已经结束，请重新执行 mqctl group retire GROUP",
     "WEAK_DURABILITY": "[设置 {settings}；]mqctl group describe 会给出原因",

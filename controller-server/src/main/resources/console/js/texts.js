@@ -312,6 +312,16 @@ export const TEXTS = {
   "events.became-fit": { "en": "{who} became fit again", "zh": "{who} 恢复正常" },
   "events.replicas": { "en": "{n} more {n:replica/replicas}", "zh": "另外 {n} 个副本" },
   "events.replicas-on": { "en": "{n} {n:replica/replicas} on {machine}", "zh": "{machine} 上的 {n} 个副本" },
+  "events.of-cluster": { "en": "{key} of cluster {cluster}", "zh": "{key}（集群 {cluster}）" },
+  "events.setting-set": { "en": "the broker setting {setting} was set to {value}", "zh": "集中配置 {setting} 已设为 {value}" },
+  "events.setting-changed": {
+    "en": "the broker setting {setting} changed from {valueBefore} to {value}",
+    "zh": "集中配置 {setting} 从 {valueBefore} 改为 {value}"
+  },
+  "events.setting-unset": {
+    "en": "the broker setting {setting} was unset; it was {valueBefore}",
+    "zh": "集中配置 {setting} 已删除，原为 {valueBefore}"
+  },
   "events.config": {
     "en": "{controller} changed {key} from {valueBefore} to {value}",
     "zh": "{controller} 把 {key} 从 {valueBefore} 改为 {value}"

@@ -67,6 +67,12 @@ function setChange(event) {
   return changes.filter(([, who]) => who).map(([key, who]) => text(key, { who })).join('; ') || text('events.same-set');
 }
 
+function settingChange({ key, value, valueBefore, group, values }) {
+  const setting = group ? key : text('events.of-cluster', { key, cluster: values.cluster });
+  if (value === '') return text('events.setting-unset', { setting, valueBefore });
+  return text(['', value].includes(valueBefore) ? 'events.setting-set' : 'events.setting-changed', { setting, valueBefore, value });
+}
+
 function subjectOf(event) {
   if (event.replica) return nameOf(event, event.replica);
   if (event.count) return text(event.machine ? 'events.replicas-on' : 'events.replicas', { n: count(event.count), machine: event.machine });
@@ -78,6 +84,7 @@ function sentenceOf(event) {
   const { event: kind, values = {} } = event;
   if (kind === 'master_changed') return [masterChange(event), event.master === null || event.unclean ? 'bad' : ''];
   if (kind === 'sync_state_set_changed') return [setChange(event), event.syncStateSet.length < event.syncStateSetBefore.length ? 'warn' : ''];
+  if (kind === 'broker_setting_changed') return [settingChange(event), ''];
   if (!KINDS[kind]) return [event.what ?? kind, ''];
   const [key, tone = ''] = KINDS[kind];
   const scope = text(event.group ? 'events.this-group' : 'actions.all-groups');

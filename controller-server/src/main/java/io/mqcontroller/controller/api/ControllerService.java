@@ -1,5 +1,6 @@
 package io.mqcontroller.controller.api;
 
+import io.mqcontroller.controller.decide.ChangeSettings;
 import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
@@ -13,8 +14,12 @@ import io.mqcontroller.controller.state.Observed;
 import io.mqcontroller.controller.state.Origin;
 import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.controller.state.Replica;
+import io.mqcontroller.controller.state.SettingsScope;
 import io.mqcontroller.controller.state.Unfitness;
 import io.mqcontroller.proto.controller.AgentStatus;
+import io.mqcontroller.proto.controller.BrokerSettingsChangeReply;
+import io.mqcontroller.proto.controller.BrokerSettingsReply;
+import io.mqcontroller.proto.controller.CentralSettingsReply;
 import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.StartingBroker;
@@ -110,6 +115,14 @@ public interface ControllerService {
     /** Lets a host add a replica to a group, or take over one that is down. Answered with the wall time at which that expires. */
     CompletionStage<Reply<Long>> admitHost(AdmitHost request);
 
+    /** The central settings for a broker that is starting, and that need not be registered. */
+    CompletionStage<Reply<CentralSettingsReply>> centralSettings(HeldSettings request);
+
+    /** Lists the central settings of a broker cluster or group. */
+    CompletionStage<Reply<BrokerSettingsReply>> brokerSettings(SettingsScope scope);
+
+    CompletionStage<Reply<BrokerSettingsChangeReply>> changeBrokerSettings(ChangeBrokerSettings request);
+
     /** Closes open losses without recovering them. Answered with those that were open. */
     CompletionStage<Reply<List<MessageLoss>>> dismissLosses(DismissLosses request);
 
@@ -177,6 +190,12 @@ public interface ControllerService {
 
     /** @param replica and {@code id}: empty for any */
     record DismissLosses(GroupRef group, Optional<BrokerId> replica, String id) {}
+
+    /** @param revision of the central settings in the broker's store */
+    record HeldSettings(GroupKey group, long revision) {}
+
+    /** @param mayBeNew whether the cluster or group may be unknown */
+    record ChangeBrokerSettings(SettingsScope scope, boolean mayBeNew, ChangeSettings.Change change) {}
 
     /** @param host an IP address, spelled as in {@link Origin#host} */
     record AdmitHost(GroupRef group, String host) {}

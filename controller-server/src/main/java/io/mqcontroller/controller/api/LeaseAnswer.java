@@ -1,6 +1,7 @@
 package io.mqcontroller.controller.api;
 
 import io.mqcontroller.controller.state.AckRule;
+import io.mqcontroller.proto.controller.CentralSettings;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param logOrder order to compare the log with the master's
  * @param lostTails the sender's saved tails that may hold acknowledged messages, contrary to its report
  * @param groupMinimum the {@code minInSyncReplicas} of a sender that has no value of its own
+ * @param settings the central settings, if they are newer than the sender's
  */
 public record LeaseAnswer(
         RoleView view,
@@ -24,7 +26,8 @@ public record LeaseAnswer(
         Optional<HandOverOrder> handOver,
         Optional<LogOrder> logOrder,
         List<String> lostTails,
-        int groupMinimum) {
+        int groupMinimum,
+        Optional<CentralSettings> settings) {
     public LeaseAnswer {
         Objects.requireNonNull(view, "view");
         Objects.requireNonNull(ackRule, "ackRule");

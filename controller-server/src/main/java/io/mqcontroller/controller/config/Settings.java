@@ -270,7 +270,7 @@ public final class Settings {
     private Settings() {}
 
     /** The key of that name; {@code DLedger} is understood where RocketMQ writes {@code DLeger}. */
-    static Optional<Setting<?>> named(String name) {
+    public static Optional<Setting<?>> named(String name) {
         return Optional.ofNullable(BY_NAME.get(name.replace("DLedger", "DLeger")));
     }
 

@@ -1,13 +1,17 @@
 package io.mqcontroller.controller.decide;
 
+import io.mqcontroller.controller.state.BrokerSettings;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Lifecycle;
 import io.mqcontroller.controller.state.Lifecycle.Phase;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.Refusal;
+import io.mqcontroller.controller.state.SettingsScope;
+import io.mqcontroller.proto.controller.CentralSettings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** Moves a group through its {@link Lifecycle}. */
@@ -32,7 +36,7 @@ public final class ChangePhase {
         return Decision.of(List.of(new MetadataRecord.LifecycleChanged(key, next)), next);
     }
 
-    /** Adds to the records of a decision what the creation or the removal of a group means for its lifecycle. */
+    /** Adds to the records of a decision what the creation or the removal of a group means for its lifecycle and its settings. */
     public static List<MetadataRecord> withConsequences(
             ClusterMetadata state, List<MetadataRecord> records, long wallMs) {
         List<MetadataRecord> all = new ArrayList<>(records);
@@ -51,11 +55,30 @@ public final class ChangePhase {
                         all.add(new MetadataRecord.LifecycleChanged(
                                 removed.group(), afterRemoval(last, removed, wallMs)));
                     }
+                    if (last.isLeaving()) {
+                        withoutSettings(state.settings(), removed.group(), wallMs)
+                                .ifPresent(all::add);
+                    }
                 }
                 default -> {}
             }
         }
         return all;
+    }
+
+    /**
+     * A later group of the same name must not inherit the settings of a retired one. A group that is only removed keeps them, because
+     * its brokers may register again with their messages.
+     */
+    private static Optional<MetadataRecord> withoutSettings(BrokerSettings settings, GroupKey group, long wallMs) {
+        SettingsScope scope = SettingsScope.of(group);
+        return settings.own(scope).getSettingsCount() == 0
+                ? Optional.empty()
+                : Optional.of(new MetadataRecord.SettingsChanged(
+                        scope,
+                        CentralSettings.newBuilder()
+                                .setRevision(settings.nextRevision(wallMs))
+                                .build()));
     }
 
     private static Lifecycle afterRemoval(Lifecycle last, MetadataRecord.GroupRemoved removed, long wallMs) {

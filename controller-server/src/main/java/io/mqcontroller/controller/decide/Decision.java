@@ -4,6 +4,7 @@ import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.Refusal;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 
 /** Result of a decision: records to replicate, with the reply that is sent when they are committed, or a refusal. */
 public sealed interface Decision<R> {
@@ -21,6 +22,14 @@ public sealed interface Decision<R> {
             Objects.requireNonNull(refusal, "refusal");
             Objects.requireNonNull(message, "message");
         }
+    }
+
+    /** Continues with the result of a step that changes nothing, such as a look-up. A refusal stays as it is. */
+    default <T> Decision<T> then(Function<R, Decision<T>> next) {
+        return switch (this) {
+            case Accepted<R> accepted -> next.apply(accepted.result());
+            case Refused<R> refused -> refused(refused.refusal(), refused.message());
+        };
     }
 
     static <R> Decision<R> noChange(R result) {

@@ -36,7 +36,8 @@ public final class RestoreMetadata {
                 old.lifecycles(),
                 old.admissionsSinceWallMs(),
                 // The new controllers may reuse the ids, and that maintenance is long over.
-                TreePMap.empty());
+                TreePMap.empty(),
+                old.settings());
     }
 
     private static <V> PSortedMap<GroupKey, V> each(PSortedMap<GroupKey, V> old, UnaryOperator<V> change) {

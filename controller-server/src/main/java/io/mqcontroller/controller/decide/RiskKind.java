@@ -7,6 +7,10 @@ import org.jspecify.annotations.NullMarked;
 public enum RiskKind {
     /** Comes first, because the operator believes the setting to be effective. */
     MISSPELT_SETTING,
+    SETTING_REJECTED,
+    SETTINGS_UNRECORDED,
+    RESTART_PENDING,
+    SETTINGS_NOT_COVERED,
     SETTINGS_DIFFER,
     BEING_ADDED,
     BEING_RETIRED,

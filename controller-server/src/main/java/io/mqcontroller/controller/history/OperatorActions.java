@@ -8,6 +8,8 @@ import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.MessageLoss;
+import io.mqcontroller.controller.state.SettingsScope;
+import io.mqcontroller.proto.controller.BrokerSettingsChangeReply;
 import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.EventKind;
 import io.mqcontroller.raft.core.NodeId;
@@ -122,6 +124,19 @@ public final class OperatorActions {
                         Map.of("loss", loss.id(), "replica", loss.replica().toString()),
                         Optional.of(group),
                         by)));
+    }
+
+    /** The history gets its events from the record, so this adds only the audit log's lines. */
+    public CompletionStage<Reply<BrokerSettingsChangeReply>> changeBrokerSettings(
+            ControllerService.ChangeBrokerSettings wanted, String by) {
+        return whenDone(service.askedBy(by).changeBrokerSettings(wanted), done -> {
+            SettingsScope scope = SettingsScope.of(done.getScope());
+            done.getChangesList().stream()
+                    .filter(change -> done.getStored() && (change.hasValue() || change.hasValueBefore()))
+                    .map(change ->
+                            SettingEvents.describe(scope, change.getKey(), change.getValueBefore(), change.getValue()))
+                    .forEach(what -> audit(EventKind.BROKER_SETTING_CHANGED, clientOf(by), scope.group(), what));
+        });
     }
 
     /** Notes a request that has succeeded. */

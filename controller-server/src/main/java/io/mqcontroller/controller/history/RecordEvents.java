@@ -72,6 +72,7 @@ public final class RecordEvents {
             }
         }
         new LossAndPauseEvents(history, entry).write();
+        SettingEvents.write(entry);
         // These were noted before the entry was proposed, and often explain its records. They are numbered last, as
         // 0.7.0 has none.
         int ofRecords = entry.events.size();

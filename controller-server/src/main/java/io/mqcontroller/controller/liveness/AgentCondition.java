@@ -4,6 +4,7 @@ import io.mqcontroller.controller.api.AgentRole;
 import io.mqcontroller.controller.state.Unfitness;
 import io.mqcontroller.proto.controller.CompanionState;
 import io.mqcontroller.proto.controller.DurabilitySettings;
+import io.mqcontroller.proto.controller.SettingsReport;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -13,6 +14,7 @@ import org.jspecify.annotations.NullMarked;
  * @param acceptsWrites whether its broker accepts writes under the recorded masterEpoch
  * @param durability empty if it does not report its settings
  * @param hasFindings whether one of its measurements or checks has found something, or its clock differs
+ * @param settings empty if it does not apply central settings
  */
 @NullMarked
 public record AgentCondition(
@@ -29,4 +31,5 @@ public record AgentCondition(
         boolean clientsWithFailoverBug,
         CompanionState companion,
         String brokerVersion,
-        String brokerVersionWarning) {}
+        String brokerVersionWarning,
+        Optional<SettingsReport> settings) {}

@@ -160,7 +160,8 @@ public final class AgentStatuses {
                 clients.getWithFailoverBug().getCount() > 0,
                 status.getCompanion(),
                 status.getBrokerVersion(),
-                status.getBrokerVersionWarning()));
+                status.getBrokerVersionWarning(),
+                status.hasSettings() ? Optional.of(status.getSettings()) : Optional.empty()));
     }
 
     public Optional<AgentRole> roleOf(ReplicaKey key) {

@@ -39,6 +39,7 @@ import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Limits;
 import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.proto.controller.AgentStatus;
+import io.mqcontroller.proto.controller.CentralSettings;
 import io.mqcontroller.shared.broker.PeerProfile;
 import io.mqcontroller.shared.broker.ReplicationTlsMode;
 import java.util.Optional;
@@ -155,7 +156,16 @@ final class AgentHeartbeats {
                         switchOvers.orderFor(heartbeat).or(() -> successorFor(heartbeat, group)),
                         logOrders.orderFor(heartbeat),
                         LossAccounting.misjudgedTails(group.losses(), heartbeat.id()),
-                        minimum)));
+                        minimum,
+                        newerSettings(heartbeat))));
+    }
+
+    /** An agent of 0.7.0 would get them again with each heartbeat. */
+    private Optional<CentralSettings> newerSettings(AgentHeartbeat heartbeat) {
+        AgentStatus status = heartbeat.status();
+        return status.hasSettings()
+                ? log.speculative().settings().newerThan(status.getSettings().getRevision(), heartbeat.group())
+                : Optional.empty();
     }
 
     /** Only the leader knows the drains, the fitness and the priorities of a stopping master's slaves. */

@@ -17,6 +17,10 @@ import io.mqcontroller.controller.decide.ElectMaster;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.Refusal;
+import io.mqcontroller.controller.state.SettingsScope;
+import io.mqcontroller.proto.controller.BrokerSettingsChangeReply;
+import io.mqcontroller.proto.controller.BrokerSettingsReply;
+import io.mqcontroller.proto.controller.CentralSettingsReply;
 import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.GroupsReply;
 import java.util.List;
@@ -154,6 +158,21 @@ public final class LoopService implements ControllerService {
     @Override
     public CompletionStage<Reply<Paused>> pauseElections(PauseElections request) {
         return ask(RequestHandler::pauseElections, request);
+    }
+
+    @Override
+    public CompletionStage<Reply<CentralSettingsReply>> centralSettings(HeldSettings request) {
+        return ask(RequestHandler::centralSettings, request);
+    }
+
+    @Override
+    public CompletionStage<Reply<BrokerSettingsReply>> brokerSettings(SettingsScope scope) {
+        return ask(RequestHandler::brokerSettings, scope);
+    }
+
+    @Override
+    public CompletionStage<Reply<BrokerSettingsChangeReply>> changeBrokerSettings(ChangeBrokerSettings request) {
+        return ask(RequestHandler::changeBrokerSettings, request);
     }
 
     @Override

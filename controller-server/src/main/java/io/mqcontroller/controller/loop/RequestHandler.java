@@ -50,8 +50,12 @@ import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.Origin;
 import io.mqcontroller.controller.state.Refusal;
+import io.mqcontroller.controller.state.SettingsScope;
 import io.mqcontroller.controller.status.GroupDetails;
 import io.mqcontroller.proto.controller.AgentStatus;
+import io.mqcontroller.proto.controller.BrokerSettingsChangeReply;
+import io.mqcontroller.proto.controller.BrokerSettingsReply;
+import io.mqcontroller.proto.controller.CentralSettingsReply;
 import io.mqcontroller.proto.controller.GroupsReply;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,6 +94,7 @@ final class RequestHandler {
     private final LogComparisonOrders logOrders;
     private final IdentityConflicts identities;
     private final Admissions admissions;
+    private final SettingsRequests settings;
     private final ControllerObserver observer;
 
     RequestHandler(
@@ -134,6 +139,7 @@ final class RequestHandler {
         this.logOrders = logOrders;
         this.identities = identities;
         this.admissions = admissions;
+        settings = new SettingsRequests(clock, log, agents);
         this.observer = observer;
     }
 
@@ -349,6 +355,21 @@ final class RequestHandler {
                 ChangePhase.decide(state, request.group(), request.phase(), request.by(), clock.wallMs()),
                 answer,
                 entered -> true);
+    }
+
+    void centralSettings(ControllerService.HeldSettings held, Consumer<Reply<CentralSettingsReply>> answer) {
+        CentralSettingsReply.Builder reply = CentralSettingsReply.newBuilder();
+        log.speculative().settings().newerThan(held.revision(), held.group()).ifPresent(reply::setSettings);
+        log.confirm(answer, new Reply.Done<>(reply.build()));
+    }
+
+    void brokerSettings(SettingsScope scope, Consumer<Reply<BrokerSettingsReply>> answer) {
+        conclude("brokerSettings", settings.list(scope), answer, Function.identity());
+    }
+
+    void changeBrokerSettings(
+            ControllerService.ChangeBrokerSettings request, Consumer<Reply<BrokerSettingsChangeReply>> answer) {
+        conclude("changeBrokerSettings", settings.change(request), answer, Function.identity());
     }
 
     void dismissLosses(ControllerService.DismissLosses request, Consumer<Reply<List<MessageLoss>>> answer) {

@@ -13,13 +13,16 @@ import io.mqcontroller.controller.state.LogMark;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.Promotion;
 import io.mqcontroller.controller.state.Server;
+import io.mqcontroller.controller.state.SettingsScope;
 import io.mqcontroller.controller.state.SyncStateSet;
 import io.mqcontroller.controller.state.Tombstone;
+import io.mqcontroller.proto.controller.CentralSettings;
 import io.mqcontroller.proto.metadata.Pause;
 import io.mqcontroller.proto.metadata.PauseChanged;
 import io.mqcontroller.proto.metadata.Record;
 import io.mqcontroller.proto.metadata.RecordBatch;
 import io.mqcontroller.proto.metadata.ServerDrained;
+import io.mqcontroller.proto.metadata.SettingsChanged;
 import io.mqcontroller.raft.core.Bytes;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -146,6 +149,7 @@ public final class RecordCodec {
                         .setGroup(encode(r.group()))
                         .setBrokerId(r.id().value())
                         .setBinding(encode(r.binding()));
+            case MetadataRecord.SettingsChanged r -> builder.setSettingsChanged(encode(r.scope(), r.settings()));
             case MetadataRecord.ServerDrained r -> builder.setServerDrained(encode(r));
             case MetadataRecord.MasterLeaseChanged r ->
                 builder.getMasterLeaseChangedBuilder().setLeaseMs(r.leaseMs());
@@ -254,6 +258,8 @@ public final class RecordCodec {
                 var bound = record.getReplicaBound();
                 return new MetadataRecord.ReplicaBound(
                         decode(bound.getGroup()), new BrokerId(bound.getBrokerId()), decode(bound.getBinding()));
+            case SETTINGS_CHANGED:
+                return decode(record.getSettingsChanged());
             case SERVER_DRAINED:
                 return decode(record.getServerDrained());
             case MASTER_LEASE_CHANGED:
@@ -263,6 +269,16 @@ public final class RecordCodec {
                 throw new UnreadableRecordException(
                         "a record of a kind that this version does not know; upgrade this member");
         }
+    }
+
+    static SettingsChanged encode(SettingsScope scope, CentralSettings settings) {
+        SettingsChanged.Builder message = SettingsChanged.newBuilder().setSettings(settings);
+        message.getScopeBuilder().setCluster(scope.cluster()).setBrokerName(scope.brokerName());
+        return message.build();
+    }
+
+    static MetadataRecord.SettingsChanged decode(SettingsChanged r) {
+        return new MetadataRecord.SettingsChanged(SettingsScope.of(decode(r.getScope())), r.getSettings());
     }
 
     static ServerDrained encode(MetadataRecord.ServerDrained r) {

@@ -6,6 +6,7 @@ import io.mqcontroller.controller.state.Admission;
 import io.mqcontroller.controller.state.Binding;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.BrokerSettings;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Lifecycle;
@@ -61,6 +62,10 @@ public final class SnapshotCodec {
                 .drainedServers()
                 .forEach((server, machine) -> header.addDrainedServers(
                         RecordCodec.encode(new MetadataRecord.ServerDrained(server, true, machine))));
+        state.metadata()
+                .settings()
+                .scopes()
+                .forEach((scope, settings) -> header.addSettings(RecordCodec.encode(scope, settings)));
         header.setDecidedTerm(state.decidedTerm())
                 .setSequence(state.sequence())
                 .setGroups(state.metadata().groups().size())
@@ -125,6 +130,10 @@ public final class SnapshotCodec {
         for (var entry : header.getDrainedServersList()) {
             drainedServers = drainedServers.plus(RecordCodec.decode(entry).server(), entry.getMachine());
         }
+        BrokerSettings settings = BrokerSettings.NONE;
+        for (var entry : header.getSettingsList()) {
+            settings = settings.with(RecordCodec.decode(entry).scope(), entry.getSettings());
+        }
         ReplicatedState state = new ReplicatedState(
                 new ClusterMetadata(
                         groups,
@@ -133,7 +142,8 @@ public final class SnapshotCodec {
                         header.hasPause() ? Optional.of(RecordCodec.decode(header.getPause(), true)) : Optional.empty(),
                         lifecycles,
                         header.getAdmissionsSinceWallMs(),
-                        drainedServers),
+                        drainedServers,
+                        settings),
                 header.getDecidedTerm(),
                 header.getSequence());
         if (header.hasHistory()) {

@@ -16,6 +16,9 @@ public final class StorageFormat {
     /** Adds the drains of controllers and name servers. */
     public static final int SERVER_DRAINS = 9;
 
+    /** Adds the central settings of brokers. */
+    public static final int BROKER_SETTINGS = 9;
+
     private StorageFormat() {}
 
     static int of(MetadataRecord record) {
@@ -25,6 +28,7 @@ public final class StorageFormat {
                     MetadataRecord.AdmissionChanged _,
                     MetadataRecord.ReplicaBound _ -> MINIMUMS_AND_ADMISSIONS;
             case MetadataRecord.ServerDrained _ -> SERVER_DRAINS;
+            case MetadataRecord.SettingsChanged _ -> BROKER_SETTINGS;
             default -> Release.OLDEST_PEER_FORMAT;
         };
     }
@@ -33,6 +37,8 @@ public final class StorageFormat {
     static int of(ClusterMetadata state) {
         if (!state.drainedServers().isEmpty()) {
             return SERVER_DRAINS;
+        } else if (!state.settings().scopes().isEmpty()) {
+            return BROKER_SETTINGS;
         }
         return state.admissionsSinceWallMs() != 0 || hasGroup(state, group -> group.minimum() > 1)
                 ? MINIMUMS_AND_ADMISSIONS

@@ -27,7 +27,8 @@ public record ClusterMetadata(
         Optional<ElectionPause> pause,
         PSortedMap<GroupKey, Lifecycle> lifecycles,
         long admissionsSinceWallMs,
-        PSortedMap<Server, String> drainedServers) {
+        PSortedMap<Server, String> drainedServers,
+        BrokerSettings settings) {
     /** Length of leases if the log has no record about it; must never change. */
     public static final long INITIAL_MASTER_LEASE_MS = 2_000;
 
@@ -42,7 +43,15 @@ public record ClusterMetadata(
     /** Metadata that has only groups, tombstones and the length of leases. */
     public ClusterMetadata(
             PSortedMap<GroupKey, BrokerGroup> groups, PSortedMap<GroupKey, Tombstone> tombstones, long masterLeaseMs) {
-        this(groups, tombstones, masterLeaseMs, Optional.empty(), TreePMap.empty(), 0, TreePMap.empty());
+        this(
+                groups,
+                tombstones,
+                masterLeaseMs,
+                Optional.empty(),
+                TreePMap.empty(),
+                0,
+                TreePMap.empty(),
+                BrokerSettings.NONE);
     }
 
     /** The pause of this group or of all groups, whichever ends later. */
@@ -89,76 +98,73 @@ public record ClusterMetadata(
      *     came from
      */
     public ClusterMetadata replay(MetadataRecord record) {
-        return switch (record) {
-            case MetadataRecord.GroupCreated created -> withCreated(created);
-            case MetadataRecord.GroupRemoved removed ->
-                new ClusterMetadata(
-                        groups.minus(removed.group()),
-                        tombstones.plus(removed.group(), removed.tombstone()),
-                        masterLeaseMs,
-                        pause,
-                        lifecycles,
-                        admissionsSinceWallMs,
-                        drainedServers);
-            case MetadataRecord.MasterLeaseChanged changed ->
-                new ClusterMetadata(
-                        groups,
-                        tombstones,
-                        changed.leaseMs(),
-                        pause,
-                        lifecycles,
-                        admissionsSinceWallMs,
-                        drainedServers);
-            case MetadataRecord.GlobalPauseChanged changed ->
-                new ClusterMetadata(
-                        groups,
-                        tombstones,
-                        masterLeaseMs,
-                        changed.pause(),
-                        lifecycles,
-                        admissionsSinceWallMs,
-                        drainedServers);
-            case MetadataRecord.AdmissionsBegan began ->
-                new ClusterMetadata(
-                        groups, tombstones, masterLeaseMs, pause, lifecycles, began.wallMs(), drainedServers);
+        Draft next = new Draft(this);
+        switch (record) {
+            case MetadataRecord.GroupCreated created -> {
+                next.groups = groups.plus(created.group(), newGroup(created));
+                next.tombstones = tombstones.minus(created.group());
+            }
+            case MetadataRecord.GroupRemoved(GroupKey key, Tombstone tombstone) -> {
+                next.groups = groups.minus(key);
+                next.tombstones = tombstones.plus(key, tombstone);
+            }
+            case MetadataRecord.MasterLeaseChanged changed -> next.masterLeaseMs = changed.leaseMs();
+            case MetadataRecord.GlobalPauseChanged changed -> next.pause = changed.pause();
+            case MetadataRecord.AdmissionsBegan began -> next.admissionsSinceWallMs = began.wallMs();
             case MetadataRecord.ServerDrained(Server server, boolean drained, String machine) ->
-                new ClusterMetadata(
-                        groups,
-                        tombstones,
-                        masterLeaseMs,
-                        pause,
-                        lifecycles,
-                        admissionsSinceWallMs,
-                        drained ? drainedServers.plus(server, machine) : drainedServers.minus(server));
-            case MetadataRecord.LifecycleChanged changed -> withLifecycle(changed.group(), changed.lifecycle());
-            case MetadataRecord.OfGroup ofGroup -> withChanged(ofGroup);
-        };
+                next.drainedServers = drained ? drainedServers.plus(server, machine) : drainedServers.minus(server);
+            case MetadataRecord.SettingsChanged changed ->
+                next.settings = settings.with(changed.scope(), changed.settings());
+            case MetadataRecord.LifecycleChanged(GroupKey key, Lifecycle lifecycle) ->
+                next.lifecycles =
+                        lifecycle.equals(Lifecycle.SERVING) ? lifecycles.minus(key) : lifecycles.plus(key, lifecycle);
+            case MetadataRecord.OfGroup ofGroup ->
+                next.groups = groups.plus(ofGroup.group(), changed(groupOf(ofGroup), ofGroup));
+        }
+        return next.build();
     }
 
-    private ClusterMetadata withLifecycle(GroupKey key, Lifecycle lifecycle) {
-        return new ClusterMetadata(
-                groups,
-                tombstones,
-                masterLeaseMs,
-                pause,
-                lifecycle.equals(Lifecycle.SERVING) ? lifecycles.minus(key) : lifecycles.plus(key, lifecycle),
-                admissionsSinceWallMs,
-                drainedServers);
+    /** Copies a state, so that each kind of record names only the components that it changes. */
+    private static final class Draft {
+        PSortedMap<GroupKey, BrokerGroup> groups;
+        PSortedMap<GroupKey, Tombstone> tombstones;
+        long masterLeaseMs;
+        Optional<ElectionPause> pause;
+        PSortedMap<GroupKey, Lifecycle> lifecycles;
+        long admissionsSinceWallMs;
+        PSortedMap<Server, String> drainedServers;
+        BrokerSettings settings;
+
+        Draft(ClusterMetadata state) {
+            groups = state.groups();
+            tombstones = state.tombstones();
+            masterLeaseMs = state.masterLeaseMs();
+            pause = state.pause();
+            lifecycles = state.lifecycles();
+            admissionsSinceWallMs = state.admissionsSinceWallMs();
+            drainedServers = state.drainedServers();
+            settings = state.settings();
+        }
+
+        ClusterMetadata build() {
+            return new ClusterMetadata(
+                    groups,
+                    tombstones,
+                    masterLeaseMs,
+                    pause,
+                    lifecycles,
+                    admissionsSinceWallMs,
+                    drainedServers,
+                    settings);
+        }
     }
 
-    private ClusterMetadata withChanged(MetadataRecord.OfGroup record) {
+    private BrokerGroup groupOf(MetadataRecord.OfGroup record) {
         BrokerGroup group = groups.get(record.group());
         if (group == null) {
             throw new IllegalStateException("record of a group that does not exist: " + record);
         }
-        return new ClusterMetadata(
-                groups.plus(record.group(), changed(group, record)),
-                tombstones,
-                masterLeaseMs,
-                pause,
-                lifecycles,
-                admissionsSinceWallMs,
-                drainedServers);
+        return group;
     }
 
     /** The state after all of these, in order. */
@@ -170,8 +176,8 @@ public record ClusterMetadata(
         return state;
     }
 
-    private ClusterMetadata withCreated(MetadataRecord.GroupCreated created) {
-        BrokerGroup group = new BrokerGroup(
+    private static BrokerGroup newGroup(MetadataRecord.GroupCreated created) {
+        return new BrokerGroup(
                 created.group(),
                 new TreeMap<>(),
                 created.nextBrokerId(),
@@ -181,14 +187,6 @@ public record ClusterMetadata(
                 new SyncStateSet(SyncStateSet.EMPTY.members(), created.syncStateSetEpoch()),
                 AckRule.WEAKER,
                 Optional.empty());
-        return new ClusterMetadata(
-                groups.plus(created.group(), group),
-                tombstones.minus(created.group()),
-                masterLeaseMs,
-                pause,
-                lifecycles,
-                admissionsSinceWallMs,
-                drainedServers);
     }
 
     private static BrokerGroup changed(BrokerGroup group, MetadataRecord.OfGroup record) {

@@ -1,5 +1,6 @@
 package io.mqcontroller.controller.state;
 
+import io.mqcontroller.proto.controller.CentralSettings;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -190,6 +191,9 @@ public sealed interface MetadataRecord {
 
     /** Adds an entry to {@link ClusterMetadata#drainedServers}, or removes it. Of version 9. */
     record ServerDrained(Server server, boolean drained, String machine) implements MetadataRecord {}
+
+    /** Replaces the scope's entry in {@link ClusterMetadata#settings}. Of version 9. */
+    record SettingsChanged(SettingsScope scope, CentralSettings settings) implements MetadataRecord {}
 
     /** Removes replicas. Earlier records took the role of master from them, and removed them from the SyncStateSet. */
     record ReplicasRemoved(GroupKey group, SortedSet<BrokerId> ids) implements OfGroup {

@@ -15,6 +15,7 @@ import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.ReplicaState;
 import io.mqcontroller.controller.state.Unfitness;
 import io.mqcontroller.proto.controller.Flapping;
+import io.mqcontroller.proto.controller.ReplicaSettings;
 import io.mqcontroller.proto.controller.SlaveLag;
 import java.util.List;
 import java.util.Optional;
@@ -74,6 +75,7 @@ record GroupInputs(
      * @param epochIsAhead whether its log has a newer epoch than the recorded one
      * @param drainIsOld whether it has been drained for longer than maintenance takes
      * @param copies the addresses of rejected brokers with its identity
+     * @param settings empty if no central setting concerns it
      */
     record OfReplica(
             BrokerId id,
@@ -88,7 +90,8 @@ record GroupInputs(
             Link link,
             SlaveLag roughLag,
             List<String> copies,
-            Optional<AgentCondition> agent) {
+            Optional<AgentCondition> agent,
+            Optional<ReplicaSettings> settings) {
         boolean isAlive() {
             return state != ReplicaState.DEAD && state != ReplicaState.UNKNOWN;
         }

@@ -131,13 +131,15 @@ public final class GroupReader {
         long longestSilenceMs = 0;
         boolean offsetsDecide = !masterAlive || group.promotion().isPresent();
         boolean hasFindings = false;
+        // A pass over all groups keeps an older state, beside which an agent could seem to be ahead.
+        SettingsStatus settings = SettingsStatus.of(log.speculative().settings(), group.key());
         for (Replica replica : group.replicas().values()) {
             ReplicaKey key = new ReplicaKey(group.key(), replica.id());
             // The log of a dead master does not grow, so a lag behind it says nothing.
             SlaveLag lag = masterAlive && !group.isMaster(replica.id())
                     ? lags.of(group, replica.id(), clock.nowMs())
                     : SlaveLags.UNKNOWN;
-            OfReplica inputs = read(group, replica, key, live, lag);
+            OfReplica inputs = read(group, replica, key, live, lag, settings);
             replicas.add(inputs);
             AgentStatus status = agents.withoutLease(key);
             particulars.add(
@@ -197,15 +199,23 @@ public final class GroupReader {
                 Link.NONE,
                 SlaveLags.UNKNOWN,
                 List.of(),
+                Optional.empty(),
                 Optional.empty());
     }
 
-    private OfReplica read(BrokerGroup group, Replica replica, ReplicaKey key, LivenessView live, SlaveLag lag) {
+    private OfReplica read(
+            BrokerGroup group,
+            Replica replica,
+            ReplicaKey key,
+            LivenessView live,
+            SlaveLag lag,
+            SettingsStatus settings) {
         ReplicaReport report = live.of(replica.id());
         boolean lacksBacklog = false;
         for (BrokerId member : group.syncStateSet().members()) {
             lacksBacklog |= report.candidacy().lacksBacklogOf(live.of(member).candidacy());
         }
+        Optional<AgentCondition> agent = agents.conditionOf(key, group.masterEpoch());
         return new OfReplica(
                 replica.id(),
                 stateOf(group, replica.id(), report, lag),
@@ -227,7 +237,8 @@ public final class GroupReader {
                         .orElse(Link.NONE),
                 SlaveLags.rounded(lag),
                 copies.isEmpty() ? List.of() : copies.getOrDefault(key, List.of()),
-                agents.conditionOf(key, group.masterEpoch()));
+                agent,
+                settings.judge(replica.agent(), report.alive(), agent));
     }
 
     private static Link linkOf(SlaveStatus slave) {

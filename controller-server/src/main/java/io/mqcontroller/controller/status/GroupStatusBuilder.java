@@ -213,6 +213,7 @@ public final class GroupStatusBuilder {
                 .ifPresent(cause ->
                         replica.setUnfit(cause.text()).setUnfitCode(UnfitCode.valueOf("UNFIT_" + cause.code())));
         inputs.agent().ifPresent(agent -> addAgent(replica, agent));
+        inputs.settings().ifPresent(replica::setSettings);
         return replica;
     }
 

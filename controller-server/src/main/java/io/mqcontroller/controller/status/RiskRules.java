@@ -12,6 +12,7 @@ import io.mqcontroller.proto.controller.DurabilitySettings;
 import io.mqcontroller.proto.controller.Flapping;
 import io.mqcontroller.proto.controller.Risk;
 import io.mqcontroller.proto.controller.Survival;
+import io.mqcontroller.shared.broker.CentralKeys;
 import io.mqcontroller.shared.broker.ClientSettings;
 import io.mqcontroller.shared.text.Plural;
 import java.time.Duration;
@@ -50,6 +51,7 @@ final class RiskRules {
     static List<Risk> of(GroupInputs inputs, List<Survival> survives) {
         RiskRules rules = new RiskRules(inputs);
         rules.spelling();
+        rules.found.addAll(SettingsRisks.of(inputs.replicas()));
         rules.differingSettings();
         rules.phase();
         rules.durability(survives);
@@ -65,12 +67,17 @@ final class RiskRules {
     }
 
     private void add(RiskKind kind, String text, String remedy, Object... namesAndValues) {
-        Risk.Builder risk = Risk.newBuilder()
+        found.add(risk(kind, text, remedy, namesAndValues));
+    }
+
+    static Risk risk(RiskKind kind, String text, String remedy, Object... namesAndValues) {
+        return Risk.newBuilder()
                 .setCode(kind.name())
                 .setSeverity(kind.severity())
                 .setText(text)
-                .setRemedy(remedy);
-        found.add(risk.putAllValues(Explanation.values(namesAndValues)).build());
+                .setRemedy(remedy)
+                .putAllValues(Explanation.values(namesAndValues))
+                .build();
     }
 
     private static DurabilitySettings settingsOf(OfReplica replica) {
@@ -137,7 +144,11 @@ final class RiskRules {
         add(
                 RiskKind.SETTINGS_DIFFER,
                 key + " is " + values,
-                "set the same value on each replica; \"mqadmin updateBrokerConfig -c\" reaches only masters, and -b any broker",
+                CentralKeys.isCentral(key)
+                                && inputs.replicas().stream()
+                                        .allMatch(replica -> recorded(replica).agent())
+                        ? "give all replicas one value with mqctl config set " + key + " VALUE --group GROUP"
+                        : "write the same value into each broker.conf, and restart the brokers that differ",
                 "key",
                 key,
                 "values",

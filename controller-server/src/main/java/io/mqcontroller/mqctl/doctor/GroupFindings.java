@@ -85,7 +85,11 @@ final class GroupFindings {
     private static String subjectOf(String code) {
         return switch (code) {
             case "MISSPELT_SETTING" -> "misspelt setting";
-            case "SETTINGS_DIFFER" -> "settings";
+            case "SETTINGS_DIFFER",
+                    "SETTING_REJECTED",
+                    "SETTINGS_UNRECORDED",
+                    "RESTART_PENDING",
+                    "SETTINGS_NOT_COVERED" -> "settings";
             case "BEING_ADDED", "BEING_RETIRED" -> "lifecycle";
             case WEAK, "FORCED_CLEANING", "SHORT_RETENTION" -> "durability";
             case "CLIENT_PAUSE", "CLIENT_PAUSE_UNKNOWN", "HUNG_MASTER_NOT_KILLED" -> "client pause";

@@ -58,6 +58,13 @@ final class RecordText {
             case MetadataRecord.LifecycleChanged r ->
                 "phase: " + r.lifecycle().phase().code();
             case MetadataRecord.MinimumChanged r -> "an unset minInSyncReplicas is " + r.minimum();
+            case MetadataRecord.SettingsChanged r ->
+                "broker settings of " + r.scope() + ": "
+                        + (r.settings().getSettingsCount() == 0
+                                ? "none"
+                                : r.settings().getSettingsList().stream()
+                                        .map(one -> one.getKey() + "=" + one.getValue() + " (" + one.getAuthor() + ")")
+                                        .collect(Collectors.joining(", ")));
             case MetadataRecord.AdmissionsBegan _ -> "the hosts of replicas are recorded from now on";
             case MetadataRecord.AdmissionChanged r ->
                 (r.admission().openUntilWallMs() == 0 ? "closed to unknown hosts" : "open for its first hour")

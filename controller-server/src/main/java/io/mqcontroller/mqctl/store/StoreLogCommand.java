@@ -81,8 +81,11 @@ final class StoreLogCommand extends StoreCommand.OfConfiguration {
     }
 
     private static Line lineOf(Entry entry, MetadataRecord record, boolean counts) {
-        Optional<GroupKey> group =
-                record instanceof MetadataRecord.OfGroup ofGroup ? Optional.of(ofGroup.group()) : Optional.empty();
+        Optional<GroupKey> group = switch (record) {
+            case MetadataRecord.OfGroup ofGroup -> Optional.of(ofGroup.group());
+            case MetadataRecord.SettingsChanged changed -> changed.scope().group();
+            default -> Optional.empty();
+        };
         return new Line(
                 entry,
                 group,

@@ -272,6 +272,13 @@ final class AgentRouter {
                         answer,
                         service.brokerStarting(requests.brokerStarting(frame.getStarting())),
                         (done, noted) -> {});
+            case CENTRAL_SETTINGS ->
+                answer(
+                        answer,
+                        service.centralSettings(new ControllerService.HeldSettings(
+                                requests.group(frame.getCentralSettings().getGroup()),
+                                frame.getCentralSettings().getRevision())),
+                        ServerFrame.Builder::setCentralSettings);
             case ALTER_SYNC_STATE_SET ->
                 answer(
                         answer,
@@ -300,7 +307,7 @@ final class AgentRouter {
             case PROOF -> answer.accept(Replies::ok);
             case RELAYED -> throw new BadRequestException("no request was relayed on this connection");
             case HELLO -> throw new BadRequestException("this connection has already sent its hello");
-            case CENTRAL_SETTINGS, KIND_NOT_SET ->
+            case KIND_NOT_SET ->
                 answer.accept(() -> Replies.failed(
                         StatusCode.UNSUPPORTED, "this version does not support the request; upgrade the controllers"));
         }
@@ -313,7 +320,7 @@ final class AgentRouter {
         }
         return request.hasReplicaDiagnostics()
                 ? relay.serve(request.getReplicaDiagnostics(), requests, caller)
-                : operators.serve(request, requests);
+                : operators.serve(request, requests, caller);
     }
 
     /** Starts an election. Agents ask for one too; those in which somebody names the master are an operator's. */

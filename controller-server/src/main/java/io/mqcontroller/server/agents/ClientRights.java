@@ -91,12 +91,19 @@ final class ClientRights {
 
     private static Right of(OperatorRequest request) {
         return switch (request.getKindCase()) {
-            case NODE_STATUS, GROUPS, EVENTS, STATE_HASH, SECURITY, FEATURES, MACHINES, DRAIN_FORECAST -> Right.READ;
+            case NODE_STATUS,
+                    GROUPS,
+                    EVENTS,
+                    STATE_HASH,
+                    SECURITY,
+                    FEATURES,
+                    BROKER_SETTINGS,
+                    MACHINES,
+                    DRAIN_FORECAST -> Right.READ;
             case CLEAN_GROUP,
                     LOG_LEVEL,
                     CONFIG,
                     CONFIG_CHANGE,
-                    BROKER_SETTINGS,
                     BROKER_SETTINGS_CHANGE,
                     DIAGNOSTICS,
                     REPLICA_DIAGNOSTICS,

@@ -85,6 +85,7 @@ public final class AgentAnswers {
         answer.logOrder()
                 .ifPresent(order -> reply.setLogOrder(
                         LogOrder.newBuilder().setOrder(order.number()).setNewestBytes(order.newestBytes())));
+        answer.settings().ifPresent(reply::setSettings);
         frame.setHeartbeat(reply);
     }
 

@@ -460,7 +460,7 @@ public final class AgentRequests {
         return value;
     }
 
-    private static String text(String field, String text) throws BadRequestException {
+    static String text(String field, String text) throws BadRequestException {
         if (text.isBlank()
                 || text.length() > Limits.MAX_TEXT_LENGTH
                 || text.chars().anyMatch(Character::isISOControl)) {

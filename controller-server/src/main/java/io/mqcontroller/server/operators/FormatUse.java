@@ -14,6 +14,7 @@ enum FormatUse {
                     + " losses are recorded, and elections can be paused"),
     LIFECYCLES(8, "the addition and the retirement of a group are recorded, and a retired group stays out"),
     GROUP_MINIMUM(9, "a group that has had three replicas in sync keeps its minInSyncReplicas of 2 across restarts"),
+    BROKER_SETTINGS(9, "the controllers store central settings for the brokers"),
     ADMISSIONS(9, "the hosts of replicas are recorded, and in protected mode an unknown host waits for admission");
 
     final int format;

@@ -38,11 +38,13 @@ import io.mqcontroller.proto.controller.StateHashReply;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.raft.core.RoleName;
 import io.mqcontroller.server.access.AccessControl;
+import io.mqcontroller.server.access.Caller;
 import io.mqcontroller.server.members.ControllerMembership;
 import io.mqcontroller.server.members.NodeInspector;
 import io.mqcontroller.server.members.SnapshotRequests;
 import io.mqcontroller.server.messages.AgentRequests;
 import io.mqcontroller.server.messages.Replies;
+import io.mqcontroller.server.messages.SettingsMessages;
 import io.mqcontroller.server.port.BadRequestException;
 import io.mqcontroller.server.port.ControllerMembers;
 import io.mqcontroller.server.port.PortTls;
@@ -65,6 +67,7 @@ public final class OperatorRequests {
     private final ControllerMembership membership;
     private final NodeInspector inspector;
     private final OperatorActions actions;
+    private final AccessControl access;
     private final OwnReports own;
     private final SnapshotRequests snapshots;
 
@@ -81,11 +84,12 @@ public final class OperatorRequests {
         this.membership = membership;
         this.inspector = inspector;
         this.actions = actions;
+        this.access = access;
         own = new OwnReports(members, membership, inspector, access, tls, version);
         snapshots = new SnapshotRequests(service, members, membership, inspector);
     }
 
-    public CompletionStage<ServerFrame.Builder> serve(OperatorRequest request, AgentRequests requests)
+    public CompletionStage<ServerFrame.Builder> serve(OperatorRequest request, AgentRequests requests, Caller caller)
             throws BadRequestException {
         if (request.getThroughAny() && membership.status().role() != RoleName.LEADER) {
             return askLeader(request);
@@ -135,11 +139,24 @@ public final class OperatorRequests {
                                         .setCommitNothing(CommitNothingReply.getDefaultInstance()))));
             case PAUSE_ELECTIONS -> pause(requests.pauseElections(request.getPauseElections()));
             case ANNOUNCE -> announce(request.getAnnounce(), requests);
+            case BROKER_SETTINGS ->
+                service.brokerSettings(SettingsMessages.scope(
+                                request.getBrokerSettings().getScope()))
+                        .thenApply(reply -> Replies.of(
+                                reply,
+                                (frame, listed) -> frame.getOperatorBuilder().setBrokerSettings(listed)));
+            case BROKER_SETTINGS_CHANGE ->
+                actions.changeBrokerSettings(
+                                SettingsMessages.change(request.getBrokerSettingsChange(), caller, access),
+                                requests.remote())
+                        .thenApply(reply -> Replies.of(
+                                reply,
+                                (frame, done) -> frame.getOperatorBuilder().setBrokerSettingsChange(done)));
             case ADMIT_HOST -> admit(request.getAdmitHost(), requests);
             case DISMISS_LOSS -> dismiss(request.getDismissLoss(), requests);
             case TRUNCATION, REPLICA_DIAGNOSTICS ->
                 throw new IllegalArgumentException("this request is relayed to an agent");
-            case BROKER_SETTINGS, BROKER_SETTINGS_CHANGE, MACHINES, DRAIN_FORECAST, KIND_NOT_SET ->
+            case MACHINES, DRAIN_FORECAST, KIND_NOT_SET ->
                 CompletableFuture.completedFuture(Replies.failed(
                         StatusCode.UNSUPPORTED, "this version does not support the request; upgrade the controllers"));
         };
@@ -201,7 +218,7 @@ public final class OperatorRequests {
             return notServed;
         }
         try {
-            return serve(request, new AgentRequests(new ConnectionId(0), true, "", 0))
+            return serve(request, new AgentRequests(new ConnectionId(0), true, "", 0), Caller.unknown(false, ""))
                     .thenApply(frame -> frame.hasOperator()
                             ? MemberResponse.newBuilder()
                                     .setOperator(frame.getOperator())

@@ -22,9 +22,12 @@ import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.Promotion;
 import io.mqcontroller.controller.state.Server;
+import io.mqcontroller.controller.state.SettingsScope;
 import io.mqcontroller.controller.state.SyncStateSet;
 import io.mqcontroller.controller.state.Tails;
 import io.mqcontroller.controller.state.Tombstone;
+import io.mqcontroller.proto.controller.CentralSetting;
+import io.mqcontroller.proto.controller.CentralSettings;
 import io.mqcontroller.proto.metadata.SnapshotHeader;
 import io.mqcontroller.raft.core.Bytes;
 import java.io.ByteArrayInputStream;
@@ -263,6 +266,39 @@ class RecordCodecTest {
         assertReleasedSnapshot("snapshot-v9-drains.hex", state);
     }
 
+    private static final DecidedBatch WITH_SETTINGS = new DecidedBatch(
+            7,
+            2,
+            List.of(
+                    new MetadataRecord.SettingsChanged(
+                            new SettingsScope("C", "g"),
+                            CentralSettings.newBuilder().setRevision(1_001).build()),
+                    new MetadataRecord.SettingsChanged(
+                            SettingsScope.ofCluster("C"),
+                            CentralSettings.newBuilder()
+                                    .setRevision(1_002)
+                                    .addSettings(CentralSetting.newBuilder()
+                                            .setKey("fileReservedTime")
+                                            .setValue("96")
+                                            .setScope(
+                                                    SettingsScope.ofCluster("C").name())
+                                            .setAuthor("ann")
+                                            .setAuthenticated(true)
+                                            .setAtWallMs(1_000))
+                                    .build())));
+
+    @Test
+    void bytesOfBrokerSettingsStayAsTheyWereFirstWritten() throws IOException {
+        ReplicatedState state = ReplicatedState.EMPTY
+                .replay(new DecidedBatch(7, 1, WITH_AGENTS.records()))
+                .replay(WITH_SETTINGS);
+        byte[] records = HexFormat.of().parseHex(golden("records-v9-settings.hex"));
+        assertEquals(Bytes.wrap(records), RecordCodec.encode(WITH_SETTINGS));
+        assertEquals(WITH_SETTINGS, RecordCodec.decode(Bytes.wrap(records)));
+        assertEquals(9, StorageFormat.of(state.metadata()));
+        assertReleasedSnapshot("snapshot-v9-settings.hex", state);
+    }
+
     @Test
     void bytesOfAMinimumStayAsTheyWereFirstWritten() throws IOException {
         assertEquals(
@@ -433,12 +469,13 @@ class RecordCodecTest {
                         WITH_LIFECYCLE,
                         WITH_MINIMUM,
                         WITH_ADMISSIONS,
-                        WITH_DRAINED_SERVERS)
+                        WITH_DRAINED_SERVERS,
+                        WITH_SETTINGS)
                 .flatMap(batch -> batch.records().stream())
                 .map(Object::getClass)
                 .collect(Collectors.toSet());
         List<Class<?>> kinds = kindsOf(MetadataRecord.class).toList();
-        assertEquals(23, kinds.size());
+        assertEquals(24, kinds.size());
         kinds.forEach(kind -> assertTrue(written.contains(kind), kind + " has no golden bytes"));
     }
 

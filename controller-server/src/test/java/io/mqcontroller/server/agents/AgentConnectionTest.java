@@ -216,7 +216,8 @@ class AgentConnectionTest {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                1)));
+                1,
+                Optional.empty())));
         ServerFrame answer = agent.call(request()
                 .setHeartbeat(heartbeat()
                         .setRegisteredMs(60_000)

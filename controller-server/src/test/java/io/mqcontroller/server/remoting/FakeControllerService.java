@@ -21,8 +21,12 @@ import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.LogMark;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.Replica;
+import io.mqcontroller.controller.state.SettingsScope;
 import io.mqcontroller.controller.state.SyncStateSet;
 import io.mqcontroller.controller.status.StateMessages;
+import io.mqcontroller.proto.controller.BrokerSettingsChangeReply;
+import io.mqcontroller.proto.controller.BrokerSettingsReply;
+import io.mqcontroller.proto.controller.CentralSettingsReply;
 import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
@@ -166,7 +170,14 @@ public final class FakeControllerService implements ControllerService {
         return answer(
                 heartbeat,
                 new LeaseAnswer(
-                        view(GROUP, true), 0, AckRule.WEAKER, Optional.empty(), Optional.empty(), List.of(), 1));
+                        view(GROUP, true),
+                        0,
+                        AckRule.WEAKER,
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        1,
+                        Optional.empty()));
     }
 
     @Override
@@ -209,6 +220,21 @@ public final class FakeControllerService implements ControllerService {
     @Override
     public CompletionStage<Reply<Paused>> pauseElections(PauseElections request) {
         return answer(request, new Paused(Optional.empty(), true));
+    }
+
+    @Override
+    public CompletionStage<Reply<CentralSettingsReply>> centralSettings(HeldSettings request) {
+        return answer(request, CentralSettingsReply.getDefaultInstance());
+    }
+
+    @Override
+    public CompletionStage<Reply<BrokerSettingsReply>> brokerSettings(SettingsScope scope) {
+        return answer(scope, BrokerSettingsReply.getDefaultInstance());
+    }
+
+    @Override
+    public CompletionStage<Reply<BrokerSettingsChangeReply>> changeBrokerSettings(ChangeBrokerSettings request) {
+        return answer(request, BrokerSettingsChangeReply.getDefaultInstance());
     }
 
     @Override

@@ -184,6 +184,7 @@ public final class EventReports {
                     ELECTIONS_PAUSED,
                     ELECTIONS_RESUMED,
                     PHASE_CHANGED,
+                    BROKER_SETTING_CHANGED,
                     REPLICA_DOWN,
                     REPLICA_UP,
                     REPLICA_UNFIT,

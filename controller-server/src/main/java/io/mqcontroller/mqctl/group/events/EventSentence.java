@@ -46,6 +46,7 @@ final class EventSentence {
             case ELECTIONS_PAUSED -> withCause("elections were paused for " + what);
             case ELECTIONS_RESUMED -> withCause("elections were resumed for " + what);
             case PHASE_CHANGED -> withCause("the group's phase is now " + what);
+            case BROKER_SETTING_CHANGED -> withCause("the broker setting " + what);
             case CONFIG_CHANGED ->
                 withCause(controller + " changed " + event.getKey() + " from " + event.getValueBefore() + " to "
                         + event.getValue());

@@ -1,5 +1,6 @@
 package io.mqcontroller.mqctl.group.status;
 
+import io.mqcontroller.controller.decide.RiskKind;
 import io.mqcontroller.controller.status.GroupStates;
 import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.group.Loss;
@@ -99,6 +100,18 @@ public record GroupOverview(List<GroupStatus> groups, Optional<Cell> footnote) {
         if (!groups.isEmpty()) {
             report.table(table(groups.subList(0, Math.min(MAX_GROUPS, groups.size()))));
         }
+        groups.stream()
+                .filter(group -> Stream.of(
+                                RiskKind.SETTING_REJECTED,
+                                RiskKind.SETTINGS_UNRECORDED,
+                                RiskKind.RESTART_PENDING,
+                                RiskKind.SETTINGS_NOT_COVERED)
+                        .anyMatch(kind -> !Groups.risks(group, kind.name()).isEmpty()))
+                .map(group -> group.getGroup().getCluster())
+                .distinct()
+                .forEach(cluster -> report.line(
+                        "Central settings are not effective on every replica: mqctl config show --cluster " + cluster,
+                        Tone.WARNING));
         footnote.ifPresent(report::line);
     }
 
@@ -129,6 +142,16 @@ public record GroupOverview(List<GroupStatus> groups, Optional<Cell> footnote) {
         } else if (!group.getSyncStateSetList().contains(replica.getBrokerId())) {
             return name + " (not in sync)";
         }
-        return replica.getDrained() ? name + " (drained)" : name;
+        List<String> notes = new ArrayList<>();
+        if (replica.getDrained()) {
+            notes.add("drained");
+        }
+        if (replica.getSettings().getRejectedCount() > 0) {
+            notes.add("setting rejected");
+        }
+        if (replica.getSettings().getPendingRestartCount() > 0) {
+            notes.add("restart pending");
+        }
+        return notes.isEmpty() ? name : name + " (" + String.join(", ", notes) + ")";
     }
 }

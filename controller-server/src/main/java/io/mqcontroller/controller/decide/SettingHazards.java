@@ -1,0 +1,197 @@
+package io.mqcontroller.controller.decide;
+
+import io.mqcontroller.controller.state.BrokerGroup;
+import io.mqcontroller.controller.state.BrokerSettings;
+import io.mqcontroller.controller.state.Replica;
+import io.mqcontroller.controller.state.SettingsScope;
+import io.mqcontroller.proto.controller.AgentStatus;
+import io.mqcontroller.proto.controller.CentralSetting;
+import io.mqcontroller.proto.controller.DurabilitySettings;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Says how a change of central settings can lose messages or stop writes. The controllers do not know the brokers' files, so a removal
+ * that lets a file decide again counts as a change to the weakest value.
+ */
+@NullMarked
+final class SettingHazards {
+    private static final int MAX_TEXTS = 20;
+    private static final int MAX_NAMED_GROUPS = 3;
+    private static final String UNREPLICATED = "a failover can lose or repeat messages";
+    private static final String SKIPS = "the broker skips messages that it fails to deliver";
+
+    /** Describes a key with some values that are harmful, whatever the broker has now. */
+    private record Switch(String key, Predicate<String> harmful, String harm) {
+        Switch(String key, String harmful, String harm) {
+            this(key, harmful::equals, harm);
+        }
+    }
+
+    /** Describes a key of which a lower value is weaker than the one that the agents report. */
+    private record Level(String key, int lowest, ToIntFunction<DurabilitySettings> reported, String harm) {}
+
+    private static final List<Switch> SWITCHES = List.of(
+            new Switch("allAckInSyncStateSet", "false", "a failover can lose acknowledged messages"),
+            new Switch("flushDiskType", "ASYNC_FLUSH", "a power cut can lose acknowledged messages"),
+            new Switch("cleanFileForciblyEnable", "true", "a nearly full disk deletes messages before they expire"),
+            new Switch("masterLeaseMode", "available", "two masters can accept writes, and one loses its messages"),
+            new Switch("failUnconfirmedSends", "false", "producers can take an unconfirmed send for a stored one"),
+            new Switch("enableAutoInSyncReplicas", "true", "fewer replicas than inSyncReplicas can confirm a message"),
+            new Switch("checkCRCOnRecover", "false", "a start does not detect corrupt messages"),
+            new Switch("timerSkipUnknownError", "true", SKIPS),
+            new Switch("skipWhenCKRePutReachMaxTimes", "true", SKIPS),
+            new Switch("enableBuildConsumeQueueConcurrently", "true", UNREPLICATED),
+            new Switch("popConsumerKVServiceEnable", "true", UNREPLICATED),
+            new Switch("readUnCommitted", "true", UNREPLICATED),
+            new Switch("rocksdbCQDoubleWriteEnable", "true", UNREPLICATED),
+            new Switch("rocksdbCQSelectiveDoubleWriteEnable", "true", UNREPLICATED),
+            new Switch("syncFromLastFile", "true", UNREPLICATED),
+            new Switch("timerRocksDBEnable", "true", UNREPLICATED),
+            new Switch("transRocksDBEnable", "true", UNREPLICATED),
+            new Switch("transWriteOriginTransHalfEnable", "false", UNREPLICATED),
+            new Switch("brokerPermission", value -> !value.matches("[67]"), "the brokers reject sends or reads"),
+            new Switch("startAcceptSendRequestTimeStamp", value -> !value.equals("0"), "sends fail until that time"));
+
+    private static final List<Level> LEVELS = List.of(
+            new Level(
+                    "fileReservedTime",
+                    0,
+                    DurabilitySettings::getFileReservedHours,
+                    "older messages are deleted, also unconsumed ones"),
+            new Level(
+                    "minInSyncReplicas",
+                    1,
+                    DurabilitySettings::getMinInSyncReplicas,
+                    "fewer replicas may hold an acknowledged message"),
+            new Level(
+                    "inSyncReplicas",
+                    1,
+                    DurabilitySettings::getInSyncReplicas,
+                    "without all-ack, fewer replicas confirm a message"));
+
+    private final BrokerSettings before;
+    private final BrokerSettings after;
+    private final List<Switch> switches;
+    private final List<Level> levels;
+
+    /** The groups of each text. A text about the whole scope has none. */
+    private final Map<String, SequencedSet<String>> found = new LinkedHashMap<>();
+
+    SettingHazards(BrokerSettings before, BrokerSettings after, Set<String> keys) {
+        this.before = before;
+        this.after = after;
+        switches = SWITCHES.stream().filter(rule -> keys.contains(rule.key())).toList();
+        levels = LEVELS.stream().filter(rule -> keys.contains(rule.key())).toList();
+    }
+
+    /** Finds what holds for every broker of the scope, including those that will be added. */
+    void checkValues(SettingsScope scope) {
+        for (Switch rule : switches) {
+            Optional<String> old = value(before, scope, rule.key());
+            Optional<String> now = value(after, scope, rule.key());
+            if (now.isPresent() && !now.equals(old) && rule.harmful().test(now.get())) {
+                groupsOf("with " + rule.key() + " = " + now.get() + ", " + rule.harm());
+            } else if (now.isEmpty() && old.filter(rule.harmful().negate()).isPresent()) {
+                groupsOf(exposesFile(rule.key(), rule.harm()));
+            }
+        }
+        for (Level rule : levels) {
+            Optional<Integer> old = value(before, scope, rule.key()).map(Integer::valueOf);
+            Optional<Integer> now = value(after, scope, rule.key()).map(Integer::valueOf);
+            if (old.isPresent() && now.orElse(rule.lowest()) < old.get()) {
+                groupsOf(now.map(lower -> falls(rule, old.get(), lower)).orElse(exposesFile(rule.key(), rule.harm())));
+            }
+        }
+    }
+
+    /** Finds what depends on the present values and replicas of one group. */
+    void checkGroup(BrokerGroup group, List<AgentStatus> agents) {
+        SettingsScope scope = SettingsScope.of(group.key());
+        for (Level rule : levels) {
+            Optional<String> now = value(after, scope, rule.key());
+            boolean covered = group.replicas().values().stream().anyMatch(Replica::agent);
+            if (covered && now.isPresent() && !now.equals(value(before, scope, rule.key()))) {
+                int wanted = Integer.parseInt(now.get());
+                weakening(rule, wanted, agents).ifPresent(text -> add(text, group));
+                stoppage(rule, wanted, group).ifPresent(text -> add(text, group));
+            }
+        }
+    }
+
+    /** The group has an agent whose settings are newer than the controllers'. */
+    void replacesUnrecorded(BrokerGroup group) {
+        add(
+                "some brokers hold settings that the controllers have lost, and this change discards them;"
+                        + " \"mqbroker -p\" lists them, so that you can set them again in the same change",
+                group);
+    }
+
+    private static Optional<String> weakening(Level rule, int wanted, List<AgentStatus> agents) {
+        OptionalInt highest = agents.stream()
+                .filter(AgentStatus::hasDurability)
+                .map(AgentStatus::getDurability)
+                .mapToInt(rule.reported())
+                .max();
+        if (highest.isEmpty()) {
+            return Optional.of(
+                    "no replica has reported its " + rule.key() + "; if it is above " + wanted + ", " + rule.harm());
+        }
+        return wanted < highest.getAsInt() ? Optional.of(falls(rule, highest.getAsInt(), wanted)) : Optional.empty();
+    }
+
+    private static Optional<String> stoppage(Level rule, int wanted, BrokerGroup group) {
+        int inSync = Math.max(1, group.syncStateSet().members().size());
+        if (rule.key().equals("fileReservedTime") || wanted <= inSync) {
+            return Optional.empty();
+        }
+        return Optional.of(rule.key() + " = " + wanted + " exceeds the number of replicas in sync, which is " + inSync
+                + ", so sends fail" + (rule.key().equals("inSyncReplicas") ? " without all-ack" : ""));
+    }
+
+    private static String falls(Level rule, int from, int to) {
+        return rule.key() + " falls from " + from + " to " + to + ", so " + rule.harm();
+    }
+
+    private static String exposesFile(String key, String harm) {
+        return "each broker.conf decides " + key + " again; with a weaker value there, " + harm;
+    }
+
+    private static Optional<String> value(BrokerSettings settings, SettingsScope scope, String key) {
+        return settings.effective(scope, key).map(CentralSetting::getValue);
+    }
+
+    private void add(String text, BrokerGroup group) {
+        groupsOf(text).add(group.key().brokerName());
+    }
+
+    private SequencedSet<String> groupsOf(String text) {
+        return found.computeIfAbsent(text, _ -> new LinkedHashSet<>());
+    }
+
+    List<String> texts() {
+        List<String> texts = new ArrayList<>();
+        found.forEach((text, groups) -> {
+            int more = groups.size() - MAX_NAMED_GROUPS;
+            texts.add(
+                    groups.isEmpty()
+                            ? text
+                            : groups.stream()
+                                    .limit(MAX_NAMED_GROUPS)
+                                    .collect(Collectors.joining(
+                                            ", ", text + " (", more > 0 ? " and " + more + " more)" : ")")));
+        });
+        return texts.subList(0, Math.min(texts.size(), MAX_TEXTS));
+    }
+}

@@ -35,9 +35,10 @@ import picocli.CommandLine.Parameters;
             ConfigShowCommand.class,
             ConfigCommand.Import.class,
             ConfigCommand.Diff.class,
-            ConfigSetCommand.class
+            ConfigSetCommand.class,
+            ConfigUnsetCommand.class
         },
-        description = "Validates configuration files, and shows, compares and changes the effective configuration.")
+        description = "Shows and changes the settings of controllers and brokers, and validates configuration files.")
 public final class ConfigCommand extends CommandGroup {
     @Command(
             name = "check",

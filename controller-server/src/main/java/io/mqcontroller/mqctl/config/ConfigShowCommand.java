@@ -3,6 +3,7 @@ package io.mqcontroller.mqctl.config;
 import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
+import io.mqcontroller.shared.broker.CentralKeys;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
 import java.util.Map;
@@ -10,16 +11,27 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code mqctl config show}: the configuration in force. */
-@Command(name = "show", description = "Shows the effective configuration of all controllers.")
+@Command(
+        name = "show",
+        description =
+                "Shows the effective configuration of all controllers. With --cluster or --group, shows the central broker settings, and on which replicas they are effective.")
 final class ConfigShowCommand extends SessionCommand {
     @Parameters(paramLabel = "KEY", arity = "0..1", description = "Show only the keys that start with KEY.")
     private String key = "";
 
+    @Mixin
+    private ScopeOptions scope = new ScopeOptions();
+
     @Override
     public Integer call() throws CallException {
+        if (scope.isGiven()) {
+            session().print(BrokerSettingsReport.of(session(), scope.name(), key));
+            return ExitCode.OK.number();
+        }
         Map<String, Map<String, String>> all =
                 ConfigCommand.Diff.inForce(session().controllers());
         TreeSet<String> keys = new TreeSet<>();
@@ -27,7 +39,11 @@ final class ConfigShowCommand extends SessionCommand {
         keys.removeIf(name -> !name.startsWith(key));
         if (keys.isEmpty()) {
             throw new CallException(
-                    ExitCode.USAGE, "unknown key \"" + key + "\"; \"mqctl config show\" lists all keys");
+                    ExitCode.USAGE,
+                    "unknown key \"" + key + "\"; \"mqctl config show\" lists all keys"
+                            + (CentralKeys.isCentral(key)
+                                    ? "; for this key of the brokers, add --cluster NAME or --group GROUP"
+                                    : ""));
         }
         Table table = new Table("KEY", "VALUE");
         Map<String, Object> fields = new TreeMap<>();

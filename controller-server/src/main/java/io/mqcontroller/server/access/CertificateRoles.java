@@ -46,7 +46,7 @@ public final class CertificateRoles {
      * Whether a certificate is that of a member. The host name counts only where the certificate has no role, because a broker may
      * run on the same machine.
      *
-     * @param host of the member, if the configuration lists it
+     * @param host of the member, if it is known
      */
     public boolean isOfMember(List<String> names, String id, Optional<String> host) {
         if (names.stream().anyMatch(RoleUri::isOne)) {

@@ -39,6 +39,17 @@ public final class MemberHosts {
         return Optional.ofNullable(inFile.get(self)).map(HostPort::host);
     }
 
+    /** The host of a member, also of one that was added after the file was written. */
+    public Optional<String> hostOf(NodeId id) {
+        return Optional.ofNullable(inFile.get(id))
+                .or(() -> recorded(log.get(), id))
+                .map(HostPort::host);
+    }
+
+    public boolean contains(String host) {
+        return hosts().anyMatch(host::equals);
+    }
+
     /** Without removed members, wherever they are still listed. Addresses for brokers do not count: they may be a load balancer's. */
     Stream<String> hosts() {
         Configuration now = log.get();

@@ -329,14 +329,14 @@ final class ControllerDaemon implements AutoCloseable {
     }
 
     /**
-     * Warns if the members in the file are not those in force: the file counts at the first start only, and an operator who
-     * changes it later should know.
+     * Logs that the members in the file are not those in force. That is normal after a replacement, but an operator who has edited the
+     * file should learn that it counts at the first start only.
      */
     private void sayWhoRules(RaftStatus recovered) {
         SortedSet<NodeId> inForce =
                 new TreeSet<>(recovered.configuration().members().keySet());
         if (!inForce.isEmpty() && !inForce.equals(config.members().keySet())) {
-            LOG.atWarn()
+            LOG.atInfo()
                     .addKeyValue("in_file", quoted(config.members().keySet()))
                     .addKeyValue("in_force", quoted(recovered.configuration()))
                     .addKeyValue(

@@ -8,7 +8,6 @@ import io.mqcontroller.controller.config.ControllerConfig;
 import io.mqcontroller.raft.core.RaftStatus;
 import io.mqcontroller.raft.core.RoleName;
 import io.mqcontroller.raft.transport.EventLoops;
-import io.mqcontroller.raft.transport.HostPort;
 import io.mqcontroller.server.access.AccessControl;
 import io.mqcontroller.server.access.AccessObserver;
 import io.mqcontroller.server.access.Enforcement;
@@ -32,7 +31,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,15 +60,15 @@ final class DaemonSecurity {
         this.mayBlock = mayBlock;
         marker = config.store().resolve("authentication-in-force");
         marked = Files.exists(marker);
+        members = new MemberHosts(config.self(), config.members());
         tls = new ControllerTls(
                 loaded.tls(),
                 config.store().resolve("tls"),
                 "mqcontroller " + config.cluster() + " " + config.self(),
-                config.members().values().stream().map(HostPort::host).collect(Collectors.toSet()),
+                members::contains,
                 mayBlock);
         users = Users.read(config.access());
         warnOf(users);
-        members = new MemberHosts(config.self(), config.members());
         TrustedHosts trusted = new TrustedHosts(
                 members,
                 loaded.live()::trustedHosts,

@@ -3,7 +3,6 @@ package io.mqcontroller.server.daemon;
 import io.mqcontroller.controller.config.ControllerConfig;
 import io.mqcontroller.controller.config.Credentials;
 import io.mqcontroller.raft.core.NodeId;
-import io.mqcontroller.raft.transport.HostPort;
 import io.mqcontroller.raft.transport.PeerSecurity;
 import io.mqcontroller.server.access.AccessControl;
 import io.mqcontroller.server.access.Caller;
@@ -48,8 +47,7 @@ final class MemberSecurity implements PeerSecurity {
     }
 
     private boolean isOf(List<String> names, NodeId peer) {
-        Optional<String> host = Optional.ofNullable(config.members().get(peer)).map(HostPort::host);
-        return roles.isOfMember(names, peer.value(), host);
+        return roles.isOfMember(names, peer.value(), members.hostOf(peer));
     }
 
     @Override

@@ -20,7 +20,6 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -28,6 +27,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocketFactory;
@@ -57,7 +57,7 @@ public final class ControllerTls implements PortTls {
     /** Signs and derives keys: done on an event loop, that would hold up what the controllers tell each other. */
     private final Executor keyWork = keyWork();
 
-    private final Set<String> hostsOfControllers;
+    private final Predicate<String> hostsOfControllers;
     private final TlsSource source;
     private final OwnCertificate own;
     private final Executor mayBlock;
@@ -79,9 +79,9 @@ public final class ControllerTls implements PortTls {
      * @throws IOException if a file that the settings name can't be used; the message names it
      */
     public ControllerTls(
-            TlsSource source, Path folder, String subject, Set<String> hostsOfControllers, Executor mayBlock)
+            TlsSource source, Path folder, String subject, Predicate<String> hostsOfControllers, Executor mayBlock)
             throws IOException {
-        this.hostsOfControllers = Set.copyOf(hostsOfControllers);
+        this.hostsOfControllers = hostsOfControllers;
         this.source = source;
         own = new OwnCertificate(folder, subject);
         this.mayBlock = mayBlock;
@@ -237,7 +237,7 @@ public final class ControllerTls implements PortTls {
     private boolean isOfController(Channel channel) {
         return channel.remoteAddress() instanceof InetSocketAddress remote
                 && remote.getAddress() != null
-                && hostsOfControllers.contains(remote.getAddress().getHostAddress());
+                && hostsOfControllers.test(remote.getAddress().getHostAddress());
     }
 
     private CompletionStage<SslContext> accepting() {

@@ -121,6 +121,15 @@ class TrustedHostsTest {
     }
 
     @Test
+    void aMemberThatTheFileLacksHasItsHostFromTheLog() {
+        members.watch(
+                () -> Configuration.bootstrap(List.of(ConfiguredMember.bootstrapped(N2, "n2.example:9877,lb:1"))));
+
+        assertEquals(Optional.of("n2.example"), members.hostOf(N2));
+        assertTrue(members.contains("n2.example"));
+    }
+
+    @Test
     void membersAreDialledFromTheListedAddress() {
         assertEquals(
                 Optional.of(InetAddress.ofLiteral("10.0.0.10")), trusted.sourceFor(InetAddress.ofLiteral("10.0.0.11")));

@@ -30,7 +30,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
@@ -92,7 +91,7 @@ class ControllerTlsTest {
                 ConfigLoader.load(Optional.of(conf), Map.of(), "/nowhere").tls(),
                 folder,
                 "n0",
-                Set.of("127.0.0.1"),
+                "127.0.0.1"::equals,
                 Runnable::run);
         ProtocolInstaller echo = channel -> {
             clients.add(tls.namesOfClient(channel));

@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -29,7 +28,7 @@ class FirstHandshakeTest {
                         + "controllerStorePath=" + directory + "\n");
         Executor stalled = task -> {};
         ControllerTls tls = new ControllerTls(
-                ConfigLoader.load(Optional.of(conf), Map.of(), "/nowhere").tls(), directory, "n0", Set.of(), stalled);
+                ConfigLoader.load(Optional.of(conf), Map.of(), "/nowhere").tls(), directory, "n0", _ -> false, stalled);
         AtomicBoolean brokersWait = new AtomicBoolean();
         tls.whenCrowded(() -> brokersWait.set(true));
         EmbeddedChannel channel = new EmbeddedChannel();

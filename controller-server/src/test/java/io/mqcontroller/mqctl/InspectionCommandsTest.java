@@ -1,6 +1,7 @@
 package io.mqcontroller.mqctl;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -50,6 +51,7 @@ class InspectionCommandsTest {
     private volatile long otherSequence = 4;
     private volatile MemberPart otherPart = MemberPart.VOTER;
     private volatile String otherValue = "1000";
+    private volatile String otherPeers = "n0-a:1;n1-b:1";
     private volatile GroupsReply groups = GroupsReply.getDefaultInstance();
     private final Map<String, String> changed = new ConcurrentHashMap<>();
     private final FakeController other = new FakeController(request -> answer(request, "n1"));
@@ -96,6 +98,7 @@ class InspectionCommandsTest {
                 ok.setOperator(OperatorReply.newBuilder()
                         .setConfig(ConfigReply.newBuilder()
                                 .addValues(value("controllerDLegerSelfId", id))
+                                .addValues(value("controllerDLegerPeers", second ? otherPeers : "n0-a:1;n1-b:1"))
                                 .addValues(value("authenticationUserFile", "/etc/controller-" + id + "/users"))
                                 .addValues(value("controllerInitialClusterState", second ? "existing" : "new"))
                                 .addValues(value("raftElectionTimeoutMs", second ? otherValue : "1000"))));
@@ -186,7 +189,10 @@ class InspectionCommandsTest {
         String both = ctl.controller().endpoint() + "," + replaced.endpoint();
         assertEquals(0, ctl.run("--endpoints", both, "verify"), ctl::output);
         assertEquals(3, ctl.run("--endpoints", both, "status"), ctl::output);
-        assertTrue(ctl.output().contains("No controller has the address " + replaced.endpoint()), ctl.output());
+        assertFalse(ctl.output().contains(replaced.endpoint().toString()), ctl.output());
+        ctl.expect(0, "--endpoints " + both + " config diff");
+        ctl.expect(0, "--endpoints " + both + " log level");
+        ctl.expect(0, "--endpoints " + both + " config set notifyBrokerRoleChanged true");
         other.close();
         assertEquals(3, ctl.run("--endpoints", both, "status"), ctl::output);
         assertTrue(ctl.output().contains("Controller n1 at " + other.endpoint() + " does not respond"), ctl.output());
@@ -264,6 +270,15 @@ class InspectionCommandsTest {
         ctl.expect(0, "config diff --ignore raftElectionTimeoutMs");
         assertEquals(1, ctl.run("config", "diff", "-o", "plain"));
         assertEquals("raftElectionTimeoutMs\t2000\t1000\n", ctl.output());
+    }
+
+    @Test
+    void listsOfPeersDifferOnlyIfAControllerHasTwoAddresses() {
+        otherPeers = "n1-b:1;n3-d:1";
+        ctl.expect(0, "config diff");
+        otherPeers = "n1-c:1;n3-d:1";
+        assertEquals(1, ctl.run("config", "diff", "-o", "plain"));
+        assertTrue(ctl.output().startsWith("controllerDLegerPeers\t"), ctl.output());
     }
 
     @Test

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -132,6 +133,8 @@ public final class ConfigCommand extends CommandGroup {
         /** What is to be different. */
         private static final Set<String> OWN = Set.of("controllerDLegerSelfId", "controllerInitialClusterState");
 
+        private static final Set<String> PEER_LISTS = Set.of("controllerDLegerPeers", "controllerAdvertisedPeers");
+
         @Option(
                 names = {"-f", "--file"},
                 paramLabel = "FILE",
@@ -200,12 +203,30 @@ public final class ConfigCommand extends CommandGroup {
             keys.removeAll(OWN);
             ignored.forEach(keys::remove);
             return keys.stream()
-                    .filter(key -> all.values().stream()
+                    .filter(key -> differ(
+                            key,
+                            all.values().stream()
                                     .map(values -> comparable(values, key))
                                     .distinct()
-                                    .count()
-                            > 1)
+                                    .toList()))
                     .toList();
+        }
+
+        /** Controllers keep their lists of peers when another one is replaced, so only two addresses for one id are a difference there. */
+        private static boolean differ(String key, List<String> values) {
+            if (!PEER_LISTS.contains(key) || values.contains("")) {
+                return values.size() > 1;
+            }
+            List<String> peers = values.stream()
+                    .flatMap(list -> Stream.of(list.split(";")))
+                    .map(String::strip)
+                    .distinct()
+                    .toList();
+            return peers.stream()
+                            .map(peer -> peer.replaceFirst("-.*", ""))
+                            .distinct()
+                            .count()
+                    < peers.size();
         }
 
         /** {@code mqctl security} puts each controller's files into a directory with its id. */

@@ -26,21 +26,18 @@ import java.util.stream.Collectors;
  * Status reports of all controllers, each about itself.
  *
  * @param nodes in the order of their endpoints
- * @param strangers addresses that the user gave, where nobody answers and that no controller knows: those of
- *     controllers that were replaced and switched off
  * @param rejected whether a controller wants TLS or other credentials
  */
-public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers, boolean rejected) {
+public record ClusterStatus(List<Node> nodes, boolean rejected) {
     private static final String CHECK_BROKERS =
             "check that the brokers run (journalctl -u mqbroker), and that their controllerAddr names these controllers";
 
     public ClusterStatus {
         nodes = List.copyOf(nodes);
-        strangers = List.copyOf(strangers);
     }
 
     public ClusterStatus(List<Node> nodes) {
-        this(nodes, List.of(), false);
+        this(nodes, false);
     }
 
     /** The health of the cluster; exit codes of {@code mqctl health} follow its order. */
@@ -111,19 +108,11 @@ public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers, boolean 
             nodes.add(nodeOf(answer, members.get(answer.endpoint())));
             rejected |= answer.isRejected();
         }
-        List<Endpoint> strangers = strangersAmong(nodes);
-        nodes.removeIf(node -> strangers.contains(node.endpoint()));
-        return new ClusterStatus(withLeaderThroughOthers(withoutTwins(nodes), controllers), strangers, rejected);
-    }
-
-    private static List<Endpoint> strangersAmong(List<Node> nodes) {
-        if (nodes.stream().noneMatch(Node::votes)) {
-            return List.of(); // Only a member knows who the others are.
+        // Only a member knows that an address is none of theirs, such as that of a controller that was replaced.
+        if (nodes.stream().anyMatch(Node::votes)) {
+            nodes.removeIf(node -> node.said().isEmpty() && node.id().isEmpty());
         }
-        return nodes.stream()
-                .filter(node -> node.said().isEmpty() && node.id().isEmpty())
-                .map(Node::endpoint)
-                .toList();
+        return new ClusterStatus(withLeaderThroughOthers(withoutTwins(nodes), controllers), rejected);
     }
 
     /** This machine may reach followers only. Then one of them asks the leader, which is the one that knows how the groups are. */
@@ -243,7 +232,7 @@ public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers, boolean 
 
     /** The same cluster without the leader's summary of the groups. */
     ClusterStatus withoutGroups() {
-        return new ClusterStatus(nodes.stream().map(Node::withoutGroups).toList(), strangers, rejected);
+        return new ClusterStatus(nodes.stream().map(Node::withoutGroups).toList(), rejected);
     }
 
     /** The newest entry that is known to be committed. */

@@ -191,11 +191,6 @@ public final class StatusCommand extends SessionCommand {
                                     + ", but not from this machine",
                             Tone.WARNING));
         }
-        cluster.strangers()
-                .forEach(stranger -> report.line(
-                        "No controller has the address " + stranger
-                                + ": remove it from the endpoints and from the configuration file",
-                        Tone.WARNING));
         cluster.problems().ifPresent(problems -> {
             report.line(cluster.whyNoGroupServes()
                     .map(why -> Cell.of("No group is known to serve clients: " + why, Tone.WARNING))

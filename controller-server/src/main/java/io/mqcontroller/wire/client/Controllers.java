@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -47,6 +48,9 @@ public final class Controllers {
 
     /** Members that others have named. Those that were named by the user may be gone one day, while a command goes on. */
     private final Set<Endpoint> met = new ConcurrentSkipListSet<>(Comparator.comparing(Endpoint::toString));
+
+    /** The last attempt to connect to these has failed. */
+    private final Set<Endpoint> failed = ConcurrentHashMap.newKeySet();
 
     private final long timeoutMs;
     private final String version;
@@ -173,9 +177,26 @@ public final class Controllers {
         }
     }
 
-    /** Finds the addresses of all members of the cluster. */
+    /**
+     * Finds the addresses of all members of the cluster. An endpoint by which no member is known counts only if it responds, because it
+     * may be that of a controller that was replaced.
+     */
     public List<Endpoint> discover() throws CallException {
-        return List.copyOf(members().keySet());
+        Map<Endpoint, String> members = members();
+        List<Endpoint> others = endpoints.stream()
+                .filter(endpoint -> "".equals(members.get(endpoint)))
+                .toList();
+        if (others.size() < members.size()) {
+            new Controllers(others, Math.min(timeoutMs, SLOW_MS), version, login)
+                    .askEach(others, Controllers::clusterRequest).stream()
+                            .filter(answer -> !answer.isThere() && !answer.isRejected())
+                            .forEach(answer -> members.remove(answer.endpoint()));
+        }
+        return List.copyOf(members.keySet());
+    }
+
+    private static ClientFrame.Builder clusterRequest() {
+        return ClientFrame.newBuilder().setCluster(ClusterRequest.getDefaultInstance());
     }
 
     /**
@@ -185,8 +206,7 @@ public final class Controllers {
     public Map<Endpoint, String> members() throws CallException {
         BlockingQueue<Answer> told = new LinkedBlockingQueue<>();
         List<Endpoint> known = known();
-        known.forEach(endpoint ->
-                begin(endpoint, () -> ClientFrame.newBuilder().setCluster(ClusterRequest.getDefaultInstance()), told));
+        known.forEach(endpoint -> begin(endpoint, Controllers::clusterRequest, told));
         Map<Endpoint, String> all = new LinkedHashMap<>();
         for (int left = known.size(); left > 0; left--) {
             Answer answer = next(told, all.isEmpty() ? Long.MAX_VALUE : LATE_MS);
@@ -203,11 +223,13 @@ public final class Controllers {
         return all;
     }
 
-    /** Those that the user has named first. */
+    /** Those that the user has named first, and those that have failed last: a long command waits only once for a machine that is gone. */
     List<Endpoint> known() {
         Set<Endpoint> known = new LinkedHashSet<>(endpoints);
         known.addAll(met);
-        return List.copyOf(known);
+        return known.stream()
+                .sorted(Comparator.comparing(Set.copyOf(failed)::contains))
+                .toList();
     }
 
     private static Answer next(BlockingQueue<Answer> told, long waitMs) {
@@ -246,7 +268,7 @@ public final class Controllers {
     /** A connection for many questions, one after the other. */
     public ToolConnection connect(Endpoint endpoint) throws CallException {
         try {
-            return ToolConnection.open(endpoint, version, login, (int) Math.min(timeoutMs, MAX_CONNECT_MS));
+            return open(endpoint, timeoutMs);
         } catch (IOException e) {
             String failure = endpoint + ": " + NetworkFailure.inWords(e);
             throw new CallException(
@@ -289,8 +311,7 @@ public final class Controllers {
     Answer askOnce(Endpoint endpoint, ClientFrame.Builder request, long leftMs, boolean changes) throws CallException {
         // The time may have run out since the check, and 0 would mean no timeout.
         int waitMs = (int) Math.max(1, leftMs);
-        try (ToolConnection connection =
-                ToolConnection.open(endpoint, version, login, (int) Math.min(waitMs, MAX_CONNECT_MS))) {
+        try (ToolConnection connection = open(endpoint, waitMs)) {
             try {
                 return new Answer(endpoint, connection.call(request, waitMs), "");
             } catch (IOException e) {
@@ -309,11 +330,22 @@ public final class Controllers {
     }
 
     private Answer ask(Endpoint endpoint, ClientFrame.Builder request, long withinMs) {
-        try (ToolConnection connection =
-                ToolConnection.open(endpoint, version, login, (int) Math.min(withinMs, MAX_CONNECT_MS))) {
+        try (ToolConnection connection = open(endpoint, withinMs)) {
             return new Answer(endpoint, connection.call(request, (int) withinMs), "");
         } catch (IOException e) {
             return Answer.failed(endpoint, e);
+        }
+    }
+
+    private ToolConnection open(Endpoint endpoint, long withinMs) throws IOException {
+        try {
+            ToolConnection connection =
+                    ToolConnection.open(endpoint, version, login, (int) Math.min(withinMs, MAX_CONNECT_MS));
+            failed.remove(endpoint);
+            return connection;
+        } catch (IOException e) {
+            failed.add(endpoint);
+            throw e;
         }
     }
 

@@ -54,7 +54,7 @@ final class LeaderSearch {
             }
             if (answered && !discovered) {
                 // One that was removed knows the others, but not who leads them.
-                known = controllers.discover();
+                known = controllers.members().keySet();
                 discovered = true;
             }
             pause();

@@ -80,6 +80,16 @@ class ControllersTest {
     }
 
     @Test
+    void anEndpointThatHasFailedIsTriedLast() throws Exception {
+        FakeController leader = start(request -> FakeController.status(StatusCode.OK, ""));
+        Controllers controllers = controllers(30_000, NOBODY, leader.endpoint());
+
+        controllers.askLeader(false, QUESTION);
+
+        assertEquals(List.of(leader.endpoint(), NOBODY), controllers.known());
+    }
+
+    @Test
     void aFollowerAsksTheLeaderThatThisMachineDoesNotReach() throws Exception {
         FakeController follower = start(request -> request.getOperator().getThroughAny()
                 ? FakeController.status(StatusCode.OK, "")
@@ -228,8 +238,9 @@ class ControllersTest {
                 .setCluster(ClusterReply.newBuilder()
                         .addMembers(ControllerMember.newBuilder().setAddress("10.0.0.2:9877"))));
 
-        List<Endpoint> all =
-                controllers(600_000, hanging.endpoint(), sound.endpoint()).discover();
+        List<Endpoint> all = List.copyOf(controllers(600_000, hanging.endpoint(), sound.endpoint())
+                .members()
+                .keySet());
 
         found.countDown();
         assertEquals(List.of(new Endpoint("10.0.0.2", 9877), hanging.endpoint(), sound.endpoint()), all);

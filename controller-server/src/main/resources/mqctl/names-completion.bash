@@ -38,6 +38,8 @@ _mqctl_names() {
       " group clean" | " group replace" | " group expect" | " events" | " pause" | " resume" | " group truncated list" | \
       " group truncated show" | " group truncated export" | " group truncated resend" | " group truncated dismiss")
       mqctl "${ask[@]}" group list --timeout 1s -o plain | cut -f"$fields" | tr '\t' / ;;
+    --machine*)
+      mqctl "${ask[@]}" machines --timeout 1s -o plain | cut -f1 ;;
     -*) ;;
     " node promote" | " node remove" | " node replace" | " node replace "* | " node transfer" | " node drain" | " node undrain")
       mqctl "${ask[@]}" node list --timeout 1s -o plain | cut -f1 ;;

@@ -28,9 +28,10 @@ final class CommandHelp extends Help {
                                                   preview the election of a master
 
             Maintain machines without losing messages:
-              mqctl group switchover broker-a     move the master to a slave
-              mqctl drain --machine 10.0.0.5      move all masters off a machine
-              mqctl undrain --machine 10.0.0.5    let it have masters again
+              mqctl machines                      what runs where, and what may stop
+              mqctl drain --machine 10.0.0.5 --wait
+                                                  make a machine safe to stop
+              mqctl undrain --machine 10.0.0.5    end its maintenance
 
             Connect:
               mqctl context add prod --endpoints 10.0.0.1:9877

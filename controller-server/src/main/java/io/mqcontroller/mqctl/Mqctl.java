@@ -9,8 +9,10 @@ import io.mqcontroller.mqctl.doctor.CheckCommand;
 import io.mqcontroller.mqctl.doctor.DoctorCommand;
 import io.mqcontroller.mqctl.group.events.EventsCommand;
 import io.mqcontroller.mqctl.group.mastership.BalanceCommand;
-import io.mqcontroller.mqctl.group.mastership.DrainCommand;
 import io.mqcontroller.mqctl.group.mastership.PauseCommand;
+import io.mqcontroller.mqctl.machine.DrainCommand;
+import io.mqcontroller.mqctl.machine.MachinesCommand;
+import io.mqcontroller.mqctl.machine.UndrainCommand;
 import io.mqcontroller.mqctl.node.FeaturesCommand;
 import io.mqcontroller.mqctl.node.HealthCommand;
 import io.mqcontroller.mqctl.node.LogCommand;
@@ -68,8 +70,9 @@ public final class Mqctl implements Runnable {
             SecurityCommand.class,
             CertCommand.class,
             GroupCommand.class,
-            DrainCommand.Begin.class,
-            DrainCommand.End.class,
+            MachinesCommand.class,
+            DrainCommand.class,
+            UndrainCommand.class,
             BalanceCommand.class,
             RollCommand.class,
             PauseCommand.Begin.class,

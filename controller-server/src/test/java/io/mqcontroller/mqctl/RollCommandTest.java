@@ -5,41 +5,35 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.proto.controller.ClientFrame;
-import io.mqcontroller.proto.controller.DrainReply;
-import io.mqcontroller.proto.controller.DrainedReplica;
+import io.mqcontroller.proto.controller.DrainRequest;
 import io.mqcontroller.proto.controller.EventKind;
-import io.mqcontroller.proto.controller.EventsReply;
 import io.mqcontroller.proto.controller.GroupStatus;
-import io.mqcontroller.proto.controller.OperatorReply;
 import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.proto.controller.ServerFrame;
-import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.proto.controller.UnfitCode;
-import io.mqcontroller.wire.client.FakeController;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Rolls one group on three hosts. A host counts as restarted once a directory has its name, so a second mkdir would fail. */
+/** Rolls one group on three hosts, or several groups. A host counts as restarted once a directory has its name, so a second mkdir would fail. */
 @Tag("extended")
 class RollCommandTest {
-    private static final long NOW_MS = 1_000_000;
-
     @TempDir
     Path folder;
 
-    private final GroupStatus.Builder group = GroupFixtures.healthy(3);
-    private final List<String> undrained = new CopyOnWriteArrayList<>();
-    private final EventsReply.Builder events = EventsReply.newBuilder();
-    private volatile boolean historyFails;
-    private volatile boolean masterIsStuck;
+    private final FakeLeader leader = new FakeLeader();
+    private final GroupStatus.Builder group = leader.groups.getFirst();
+    private final List<String> undrained = leader.undrained;
+    private volatile Consumer<ClientFrame> beforeRequest = _ -> {};
     private volatile boolean restartedSlavesLag;
     private volatile boolean restartsForbidWrites;
     private final CtlHarness ctl = new CtlHarness(this::answer);
@@ -50,35 +44,21 @@ class RollCommandTest {
     }
 
     private synchronized ServerFrame.Builder answer(ClientFrame request) {
-        for (ReplicaStatus.Builder replica : group.getReplicasBuilderList()) {
-            if (restarted("h" + replica.getBrokerId())) {
-                replica.setRegisteredMs(1).setConnectedToMaster(!restartedSlavesLag);
-                if (restartsForbidWrites && replica.getBrokerId() != group.getMaster()) {
-                    forbidWrites(replica);
+        for (GroupStatus.Builder each : leader.groups) {
+            for (ReplicaStatus.Builder replica : each.getReplicasBuilderList()) {
+                String host = FakeLeader.hostOf(replica);
+                if (restarted(host) || restarted(host + "-" + each.getGroup().getBrokerName())) {
+                    replica.setRegisteredMs(1)
+                            .setConnectedToMaster(!restartedSlavesLag)
+                            .clearSettings();
+                    if (restartsForbidWrites && replica.getBrokerId() != each.getMaster()) {
+                        forbidWrites(replica);
+                    }
                 }
             }
         }
-        if (request.getOperator().hasEvents()) {
-            return historyFails
-                    ? FakeController.status(StatusCode.UNSUPPORTED, "")
-                    : GroupFixtures.ok().setOperator(OperatorReply.newBuilder().setEvents(events));
-        } else if (!request.hasDrain()) {
-            ServerFrame.Builder reply = GroupFixtures.answer(request, group);
-            if (request.getOperator().hasNodeStatus()) {
-                reply.getOperatorBuilder().getNodeStatusBuilder().setWallMs(NOW_MS);
-            }
-            return reply;
-        }
-        int id = (int) request.getDrain().getBrokerId();
-        group.getReplicasBuilder(id - 1).setDrained(request.getDrain().getDrained());
-        if (!request.getDrain().getDrained()) {
-            undrained.add("h" + id);
-        } else if (group.getMaster() == id && !masterIsStuck) {
-            group.setMaster(id % 3 + 1);
-        }
-        return GroupFixtures.ok()
-                .setDrain(DrainReply.newBuilder()
-                        .addReplicas(DrainedReplica.newBuilder().setMaster(group.getMaster() == id)));
+        beforeRequest.accept(request);
+        return leader.answer(request);
     }
 
     private boolean restarted(String host) {
@@ -106,6 +86,130 @@ class RollCommandTest {
     }
 
     @Test
+    void takesTogetherOnlyTheMachinesThatTheLeaderAccepts() {
+        leader.addGroup("broker-b", "h4", "h5", "h6");
+        leader.addGroup("broker-c", "h7", "h8", "h9");
+        roll(
+                0,
+                mkdir(),
+                "--yes --no-balance --parallel 2",
+                "[2/9] h2, h5: done",
+                "[4/9] h3, h6: done",
+                "[6/9] h8, h1: done");
+        assertEquals(9, Set.copyOf(undrained).size());
+    }
+
+    @Test
+    void theCommandsOfAStepRunConcurrentlyAndOnlyAFailedOneIsRepeated() {
+        leader.addGroup("broker-b", "h4", "h5", "h6");
+        String onlyH5AfterH2Began =
+                "sh -c \"cd '" + folder + "'; touch began-{host}; until test -e began-h2 -a -e began-h5;"
+                        + " do sleep 0.01; done; test {host} = h5 && mkdir h5\"";
+        roll(
+                1,
+                onlyH5AfterH2Began,
+                "--yes --parallel 2 --wait 30s",
+                "stopped at h2, h5: for h2, the command exited with 1");
+        roll(0, mkdir(), "--yes --no-balance --resume", "h2, h5: done", "[3/6] h3: done");
+    }
+
+    @Test
+    void releasesAWholeStepToTheCaller() throws IOException {
+        leader.addGroup("broker-b", "h4", "h5", "h6");
+        roll(0, "-", "--yes --parallel 9 -o yaml", "next: \"h2\"", "nextMachines:", "- \"h5\"");
+        Files.createDirectory(folder.resolve("h2"));
+        roll(1, "-", "--yes --parallel 9 --resume --wait 1ms", "broker 2 of C/broker-b has not restarted");
+        Files.createDirectory(folder.resolve("h5"));
+        roll(0, "-", "--yes --parallel 9 --resume", "restart h3, h6 now");
+    }
+
+    @Test
+    void allowedDowntimeDoesNotJoinMachinesThatConflict() {
+        roll(0, "-", "--yes --parallel 3 --allow-downtime", "restart h2 now");
+        assertEquals(
+                1,
+                group.getReplicasList().stream()
+                        .filter(ReplicaStatus::getDrained)
+                        .count());
+    }
+
+    @Test
+    void aDrainThatAnotherOneHasOvertakenLeavesNothingToResume() {
+        beforeRequest = request -> {
+            if (request.hasDrain()) {
+                group.getReplicasBuilder(2).setDrained(true);
+            }
+        };
+        roll(1, mkdir(), "--yes --wait 1ms", "h2 may not stop", "nothing was changed");
+        assertEquals(List.of(), undrained);
+        roll(4, mkdir(), "--yes --resume", "no unfinished roll");
+    }
+
+    @Test
+    void waitsForASlaveThatLagsAtTheStart() {
+        group.getReplicasBuilder(2).setConnectedToMaster(false);
+        roll(1, mkdir(), "--yes --wait 1ms", "replica 3 is not connected", "nothing was changed");
+        assertEquals(List.of(), leader.requests);
+    }
+
+    @Test
+    void sparesOnlyTheControllersAndNameServersWhoseStopNothingSurvives() {
+        leader.machines
+                .addMachinesBuilder()
+                .setName("h1")
+                .addControllersBuilder()
+                .setVotes(true);
+        leader.machines.addMachinesBuilder().setName("h2").addNameServersBuilder();
+        roll(0, mkdir(), "--yes --no-balance");
+        assertEquals(
+                Set.of("h1", "h2"),
+                leader.requests.stream()
+                        .filter(DrainRequest::getBrokersOnly)
+                        .map(DrainRequest::getMachine)
+                        .collect(Collectors.toSet()));
+    }
+
+    @Test
+    void restartsOnlyWhereASettingWaitsAndLetsTheCommandSpareOtherBrokers() throws IOException {
+        GroupStatus.Builder other = leader.addGroup("broker-b", "h1", "h2", "h3");
+        roll(0, mkdir(), "--yes --pending-restart", "no replica waits for a restart");
+        other.getReplicasBuilder(2).getSettingsBuilder().setState("APPLYING");
+        roll(1, mkdir(), "--yes --pending-restart --wait 1ms", "has not reported the newest settings");
+        for (int i : List.of(1, 2)) {
+            other.getReplicasBuilder(i)
+                    .getSettingsBuilder()
+                    .setState("PENDING_RESTART")
+                    .addPendingRestart("key");
+        }
+        roll(0, "echo {group} {id}", "--dry-run --pending-restart", "echo broker-b 2\n", "echo broker-b 3\n");
+        assertFalse(ctl.output().contains("broker-a"), ctl.output());
+        roll(0, "-", "--yes --pending-restart", "restart h2 now");
+        assertTrue(group.getReplicas(1).getDrained(), "the command may restart the whole machine");
+        roll(1, "-", "--yes --pending-restart --resume --wait 1ms", "broker 2 of C/broker-b has not restarted");
+        Files.createDirectory(folder.resolve("h2-broker-b"));
+        roll(0, mkdir(), "--yes --pending-restart --resume --no-balance", "[1/2] h2: done", "[2/2] h3: done");
+        assertEquals(List.of("h2", "h3"), undrained);
+    }
+
+    @Test
+    void resumesTheProgressFileOf070() throws IOException {
+        Path file = Files.writeString(folder.resolve("old"), "#Progress of mqctl roll\nh2=done\nh3=begun\n");
+        group.getReplicasBuilder(2).setDrained(true);
+        roll(0, mkdir(), "--yes --resume --state " + file, "[2/3] h3: running");
+        assertEquals(List.of("h3", "h1"), undrained);
+    }
+
+    @Test
+    void aLeaderOf070GetsOneMachineAtATimeAndTheChecksOfThatRelease() {
+        leader.runs070 = true;
+        leader.addGroup("broker-b", "h4", "h5", "h6");
+        group.getReplicasBuilder(0).getDurabilityBuilder().setMinInSyncReplicas(3);
+        roll(4, mkdir(), "--yes", "needs 3 in-sync replicas, and would have 2", "--allow-downtime");
+        group.getReplicasBuilder(0).clearDurability();
+        roll(0, mkdir(), "--yes --no-balance --parallel 2", "[1/6] h2: done", "[6/6] h4: done");
+    }
+
+    @Test
     void rollsAGroupWhoseReplicasAreAllReadOnly() {
         group.getAssessmentBuilder().setAcceptsWrites(false).addProblems("MASTER_READ_ONLY");
         group.getProblemBuilder().setCode("MASTER_READ_ONLY");
@@ -117,7 +221,7 @@ class RollCommandTest {
     @Test
     void rollsASettingThatMakesEachReplicaReadOnly() {
         restartsForbidWrites = true;
-        masterIsStuck = true;
+        leader.masterIsStuck = true;
         roll(0, mkdir(), "--yes --no-balance --wait 2s", "[3/3] h1: done");
         assertEquals(List.of("h2", "h3", "h1"), undrained);
     }
@@ -125,13 +229,8 @@ class RollCommandTest {
     @Test
     void theLastWritableReplicaIsRestartedOnlyIfThatIsKnownToStopWrites() {
         group.getReplicasBuilderList().stream().skip(1).forEach(this::forbidWrites);
-        masterIsStuck = true;
-        roll(
-                4,
-                mkdir(),
-                "--yes --wait 2s",
-                "the brokerPermission of its other replicas forbids them",
-                "--allow-downtime");
+        leader.masterIsStuck = true;
+        roll(4, mkdir(), "--yes --wait 2s", "broker-a would reject writes", "--allow-downtime");
         roll(0, mkdir(), "--yes --no-balance --allow-downtime --wait 2s", "[3/3] h1: done");
     }
 
@@ -163,23 +262,21 @@ class RollCommandTest {
 
     @Test
     void waitsForClientsOnlyWhereAMasterIsOrJustWas() {
-        events.addEventsBuilder()
-                .setIndex(1)
-                .setKind(EventKind.MASTER_CHANGED)
-                .setMasterBefore(2)
-                .setAtWallMs(NOW_MS - 60_000);
-        events.addEventsBuilder()
-                .setIndex(2)
-                .setKind(EventKind.MASTER_CHANGED)
-                .setMasterBefore(3)
-                .setAtWallMs(NOW_MS);
+        for (int id : List.of(2, 3)) {
+            leader.events
+                    .addEventsBuilder()
+                    .setKind(EventKind.MASTER_CHANGED)
+                    .setGroup(GroupFixtures.GROUP)
+                    .setMasterBefore(id)
+                    .setAtWallMs(FakeLeader.NOW_MS - (id == 2 ? 60_000 : 0));
+        }
         roll(0, mkdir(), "--yes", "h3: waiting 1 ms for clients", "h1: waiting 1 ms for clients");
         assertFalse(ctl.errors().contains("h2: waiting 1 ms"), ctl.errors());
     }
 
     @Test
     void waitsForClientsIfTheHistoryIsUnknown() {
-        historyFails = true;
+        leader.historyFails = true;
         roll(0, mkdir(), "--yes --machine h2", "h2: waiting 1 ms for clients");
     }
 
@@ -227,9 +324,9 @@ class RollCommandTest {
 
     @Test
     void neverRestartsAMasterOrBesideAnUnhealthyReplica() {
-        masterIsStuck = true;
+        leader.masterIsStuck = true;
         roll(1, mkdir(), "--yes --machine h1 --wait 1ms", "is still master");
-        masterIsStuck = false;
+        leader.masterIsStuck = false;
         group.getReplicasBuilder(2).setAlive(false);
         roll(1, mkdir(), "--yes --machine h1 --wait 1ms --resume", "replica 3 sent its last heartbeat");
         assertFalse(restarted("h1"));
@@ -243,8 +340,9 @@ class RollCommandTest {
 
     @Test
     void namesObstaclesBeforeTheFirstRestart() {
-        group.getReplicasBuilder(0).getDurabilityBuilder().setMinInSyncReplicas(3);
-        roll(4, mkdir(), "--yes", "needs 3 in-sync replicas, and would have 2");
+        leader.addGroup("pair", "h3", "h4");
+        roll(4, mkdir(), "--yes", "h4 may not stop: pair would reject writes (--allow-downtime");
+        assertEquals(List.of(), leader.requests);
         roll(0, mkdir(), "--dry-run --allow-downtime");
         group.getReplicasBuilder(0).setAgent(false);
         group.getReplicasBuilder(1).setDrained(true);
@@ -256,6 +354,8 @@ class RollCommandTest {
     void rejectsInvalidInput() throws IOException {
         roll(2, "echo {hots}", "--dry-run", "unknown placeholder {hots}");
         roll(2, "echo 'open", "--dry-run", "unclosed quote");
+        roll(2, "echo {}", "--dry-run --parallel 0", "at least 1");
+        roll(2, "echo {}", "--dry-run --controllers --parallel 2", "only to brokers");
         roll(2, " ", "--dry-run", "no program");
         roll(2, "echo {} && echo", "--dry-run", "without a shell");
         roll(2, "echo", "--dry-run", "the same command for h2 and h3");

@@ -53,13 +53,6 @@ class SuccessorChoiceTest {
         ctl.expect(4, "group switchover broker-a --to 2 --dry-run", "NOT_ELIGIBLE: replica 2");
     }
 
-    @Test
-    void aDryRunOfADrainAcceptsAnUnmodifiedSuccessorAsTheLeaderDoes() {
-        drainSecondReplica();
-        group.getReplicasBuilder(2).setAgent(false);
-        ctl.expect(0, "drain --machine h1 --dry-run", "could switch over to [3]");
-    }
-
     /** The leader also reports a drained replica as not electable; see {@code GroupInspection}. */
     private void drainSecondReplica() {
         group.getReplicasBuilder(1)

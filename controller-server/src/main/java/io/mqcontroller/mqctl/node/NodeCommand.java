@@ -9,6 +9,7 @@ import io.mqcontroller.mqctl.report.Table;
 import io.mqcontroller.proto.controller.AddLearner;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.Member;
+import io.mqcontroller.proto.controller.MemberPart;
 import io.mqcontroller.proto.controller.MembersReply;
 import io.mqcontroller.proto.controller.MembersRequest;
 import io.mqcontroller.proto.controller.MembershipRequest;
@@ -121,6 +122,12 @@ public final class NodeCommand extends CommandGroup {
             return controllers
                     .askLeaderOf(() -> ClientFrame.newBuilder().setMembers(MembersRequest.getDefaultInstance()))
                     .getMembers();
+        }
+
+        public static long voters(Controllers controllers) throws CallException {
+            return members(controllers).getMembersList().stream()
+                    .filter(member -> member.getPart() == MemberPart.VOTER)
+                    .count();
         }
 
         boolean waits() {

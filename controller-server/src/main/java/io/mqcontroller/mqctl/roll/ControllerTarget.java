@@ -1,14 +1,16 @@
 package io.mqcontroller.mqctl.roll;
 
+import io.mqcontroller.mqctl.machine.DrainClient;
+import io.mqcontroller.mqctl.machine.Replicas;
 import io.mqcontroller.mqctl.node.ClusterStatus;
 import io.mqcontroller.mqctl.node.ClusterStatus.Node;
-import io.mqcontroller.mqctl.node.NodeCommand;
 import io.mqcontroller.mqctl.node.NodeDrainCommand;
-import io.mqcontroller.proto.controller.MemberPart;
+import io.mqcontroller.proto.controller.DrainReply;
+import io.mqcontroller.proto.controller.DrainRequest;
+import io.mqcontroller.proto.controller.DrainedController;
 import io.mqcontroller.proto.controller.NodeStatusReply;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -16,28 +18,22 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** One controller as a step of a roll. */
+/** One controller as a target of a roll. */
 final class ControllerTarget implements RollTarget {
     private final Controllers controllers;
     private final Node planned;
-    private final long voters;
 
-    private ControllerTarget(Controllers controllers, Node planned, long voters) {
+    private ControllerTarget(Controllers controllers, Node planned) {
         this.controllers = controllers;
         this.planned = planned;
-        this.voters = voters;
     }
 
     /** Lists the members on the selected hosts. The leader comes last, so that leadership moves only once. */
-    static List<RollTarget> plan(Controllers controllers, ClusterStatus status, Predicate<String> hosts)
-            throws CallException {
-        long voters = NodeCommand.Change.members(controllers).getMembersList().stream()
-                .filter(member -> member.getPart() == MemberPart.VOTER)
-                .count();
+    static List<RollTarget> plan(Controllers controllers, ClusterStatus status, Predicate<String> hosts) {
         return members(status)
                 .filter(node -> hosts.test(node.endpoint().host()))
                 .sorted(Comparator.comparing(Node::leads).thenComparing(Node::id))
-                .<RollTarget>map(node -> new ControllerTarget(controllers, node, voters))
+                .<RollTarget>map(node -> new ControllerTarget(controllers, node))
                 .toList();
     }
 
@@ -67,12 +63,23 @@ final class ControllerTarget implements RollTarget {
     }
 
     @Override
-    public List<String> downtime() {
-        return planned.votes() && voters < 3 ? List.of("the controllers would lose their majority") : List.of();
+    public DrainClient client() {
+        return new DrainClient(
+                controllers, DrainRequest.newBuilder().setController(name()).build());
     }
 
     @Override
-    public Optional<String> checkOthers() throws CallException {
+    public Replicas replicas() {
+        return Replicas.NONE;
+    }
+
+    @Override
+    public boolean overrides(DrainReply rejection) {
+        return false;
+    }
+
+    @Override
+    public Optional<String> checkOthers(Replicas stopping) throws CallException {
         return check(node -> !isThis(node));
     }
 
@@ -110,16 +117,19 @@ final class ControllerTarget implements RollTarget {
                 .flatMap(Node::said);
     }
 
+    /** The controller's own drain also fails its {@code /readyz}, and is the only one that a 0.7.0 leader knows. */
     @Override
-    public Optional<String> drain() throws CallException {
+    public DrainReply drain(boolean allowDowntime) throws CallException {
+        DrainReply reply = client().begin(allowDowntime);
+        if (reply.getRejected()) {
+            return reply;
+        }
         // A failed command may have left the controller stopped, and a resumed roll must get past that.
         boolean leads = status().isPresent() && NodeDrainCommand.ask(controllers, name(), true);
-        return leads && voters > 1 ? Optional.of(name() + " is still the leader") : Optional.empty();
-    }
-
-    @Override
-    public boolean mayBeInRoutes(Duration refresh) {
-        return false;
+        return reply.toBuilder()
+                .clearControllers()
+                .addControllers(DrainedController.newBuilder().setId(name()).setLeads(leads))
+                .build();
     }
 
     @Override
@@ -128,10 +138,5 @@ final class ControllerTarget implements RollTarget {
         return status.isEmpty()
                 ? Optional.of(name() + " is down")
                 : status.filter(said -> said.getUptimeMs() > withinMs).map(said -> name() + " has not restarted");
-    }
-
-    @Override
-    public void undrain() {
-        // The drain of a controller ends with its process.
     }
 }

@@ -1,9 +1,12 @@
 package io.mqcontroller.mqctl.roll;
 
 import io.mqcontroller.mqctl.client.CommandTemplate;
+import io.mqcontroller.mqctl.client.OnInterrupt;
 import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.client.SessionCommand;
+import io.mqcontroller.mqctl.client.Waiting;
 import io.mqcontroller.mqctl.group.mastership.Balancer;
+import io.mqcontroller.mqctl.machine.StaleRoutes;
 import io.mqcontroller.mqctl.node.ClusterStatus;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
@@ -15,8 +18,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -25,11 +28,11 @@ import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code mqctl roll}: plans a rolling restart, and runs it one target at a time. */
+/** {@code mqctl roll}: plans a rolling restart, and checks and runs it. */
 @Command(
         name = "roll",
         description = {
-            "Restarts brokers or controllers one machine at a time, with your command.",
+            "Restarts brokers or controllers machine by machine, with your command.",
             "Drains each machine, runs the command, waits until its processes have restarted and are in sync, and"
                     + " undrains it. Stops at the first problem. Balances the masters at the end."
         })
@@ -37,13 +40,15 @@ public final class RollCommand extends SessionCommand {
     /** As the command, it leaves each restart to the caller, such as a tool that has its own connections to the machines. */
     private static final String BY_CALLER = "-";
 
+    private static final String NOTHING_PENDING = "no replica waits for a restart";
+
     @Option(
             names = "--exec",
             paramLabel = "COMMAND",
             required = true,
             description = "The restart command, run on this machine without a shell. {host} or {} stands for the"
                     + " machine. With {group}, {id} or {port}, brokers are restarted one by one. With -, the roll"
-                    + " exits when the next machine is drained; restart it yourself, and continue with --resume.")
+                    + " exits when the next machines are drained; restart them yourself, and continue with --resume.")
     private String exec;
 
     @Option(names = "--controllers", description = "Restart the controllers instead of the brokers, the leader last.")
@@ -55,6 +60,18 @@ public final class RollCommand extends SessionCommand {
             split = ",",
             description = "Restart only these hosts. Default: all.")
     private List<String> machines = List.of();
+
+    @Option(
+            names = "--pending-restart",
+            description = "Restart only where a broker waits for a restart to apply a setting of \"mqctl config set\".")
+    private boolean pendingRestart;
+
+    @Option(
+            names = "--parallel",
+            paramLabel = "N",
+            description =
+                    "Restart up to N machines together, as far as every group and the quorum survive that. Default: 1.")
+    private int parallel = 1;
 
     @Option(
             names = "--wait",
@@ -69,11 +86,12 @@ public final class RollCommand extends SessionCommand {
             converter = Session.TimeConverter.class,
             description = "The time between the drain of a master and the command. It must exceed the clients'"
                     + " pollNameServerInterval. Default: 35s.")
-    private Duration settle = Duration.ofSeconds(35);
+    private Duration settle = StaleRoutes.DEFAULT_SETTLE;
 
     @Option(
             names = "--allow-downtime",
-            description = "Continue even if a group would reject writes, or the controllers lose their majority.")
+            description =
+                    "Continue even if a single restart ends a group's writes, or costs the controllers' majority.")
     private boolean allowDowntime;
 
     @Option(names = "--no-balance", description = "Do not balance the masters at the end.")
@@ -97,12 +115,6 @@ public final class RollCommand extends SessionCommand {
     @Option(names = "--yes", description = "Confirm the restarts. Required unless --dry-run is given.")
     private boolean yes;
 
-    private record Step(RollTarget target, List<String> command) {
-        Map<String, Object> fields() {
-            return Report.object("target", target.name(), "command", command);
-        }
-    }
-
     @Override
     public Integer call() throws CallException {
         CommandTemplate template = new CommandTemplate(exec);
@@ -111,37 +123,68 @@ public final class RollCommand extends SessionCommand {
         } else if (!yes && !dryRun) {
             throw new CallException(
                     ExitCode.USAGE, "a roll restarts processes; add --yes to confirm, or --dry-run to preview");
+        } else if (parallel < 1) {
+            throw new CallException(ExitCode.USAGE, "--parallel must be at least 1");
+        } else if (ofControllers && (parallel > 1 || pendingRestart)) {
+            throw new CallException(
+                    ExitCode.USAGE,
+                    "--parallel and --pending-restart apply only to brokers; omit them with --controllers");
         }
         Controllers controllers = session().controllers();
         ClusterStatus status = ClusterStatus.ask(controllers);
         if (!status.isReached()) {
             throw new CallException(ExitCode.UNAVAILABLE, status.whyUnreached());
         }
-        List<Step> all = plan(controllers, status, template);
         Path file = state == null ? defaultFile(status) : state;
-        if (dryRun) {
-            return foresee(all, progress(file, all));
-        }
-        return RollProgress.locked(file, () -> roll(all, progress(file, all)));
+        OnInterrupt.Work<Integer> work = () -> {
+            RollProgress progress = progress(file);
+            List<RollTarget> all = plan(controllers, status, template, progress);
+            requireUnfinishedAmong(all, progress, file);
+            Map<RollTarget, List<String>> commands = commands(all, template);
+            commands.keySet().removeIf(progress::isDone);
+            Preflight preflight = new Preflight(List.copyOf(commands.keySet()), progress, allowDowntime);
+            if (dryRun) {
+                return foresee(commands, preflight);
+            }
+            check(preflight);
+            Roll.Options options = new Roll.Options(parallel, allowDowntime, atMost, settle);
+            return roll(new Roll(session(), controllers, progress, all, options), commands, progress);
+        };
+        return dryRun ? work.run() : RollProgress.locked(file, work);
     }
 
-    private List<Step> plan(Controllers controllers, ClusterStatus status, CommandTemplate template)
+    private boolean selects(String host) {
+        return machines.isEmpty() || machines.stream().anyMatch(host::equalsIgnoreCase);
+    }
+
+    private List<RollTarget> plan(
+            Controllers controllers, ClusterStatus status, CommandTemplate template, RollProgress progress)
             throws CallException {
+        if (pendingRestart && progress.isEmpty()) {
+            await(() -> BrokerTarget.checkSettingsReported(controllers, this::selects));
+        }
         List<String> unknown = new ArrayList<>(machines);
         Predicate<String> hosts = host -> {
             unknown.removeIf(host::equalsIgnoreCase);
-            return machines.isEmpty() || machines.stream().anyMatch(host::equalsIgnoreCase);
+            return selects(host);
         };
         List<RollTarget> targets = ofControllers
                 ? ControllerTarget.plan(controllers, status, hosts)
-                : BrokerTarget.plan(controllers, hosts, template.namesOneProcess());
-        if (targets.isEmpty() || !unknown.isEmpty()) {
+                : BrokerTarget.plan(
+                        controllers,
+                        new BrokerTarget.Scope(hosts, template.namesOneProcess(), pendingRestart, progress::has));
+        if ((targets.isEmpty() && !pendingRestart) || !unknown.isEmpty()) {
             throw new CallException(
                     ExitCode.PRECONDITION,
                     "no " + kind() + " are registered"
                             + (unknown.isEmpty() ? "" : " on " + String.join(", ", unknown)));
         }
-        List<Step> steps = new ArrayList<>();
+        return targets;
+    }
+
+    private Map<RollTarget, List<String>> commands(List<RollTarget> targets, CommandTemplate template)
+            throws CallException {
+        Map<RollTarget, List<String>> commands = new LinkedHashMap<>();
         Map<List<String>, String> seen = new HashMap<>();
         for (RollTarget target : targets) {
             List<String> command = template.expand(target.placeholders());
@@ -152,9 +195,9 @@ public final class RollCommand extends SessionCommand {
                         "--exec gives the same command for " + other + " and " + target.name()
                                 + "; tell them apart with a placeholder such as {host} or {port}");
             }
-            steps.add(new Step(target, command));
+            commands.put(target, command);
         }
-        return steps;
+        return commands;
     }
 
     private String kind() {
@@ -173,7 +216,7 @@ public final class RollCommand extends SessionCommand {
     }
 
     /** Resuming is explicit, so that a forgotten roll never makes a later one skip machines. */
-    private RollProgress progress(Path file, List<Step> all) throws CallException {
+    private RollProgress progress(Path file) throws CallException {
         RollProgress progress = new RollProgress(file);
         if (startOver) {
             progress.startOver();
@@ -184,8 +227,13 @@ public final class RollCommand extends SessionCommand {
                             ? "no unfinished roll is recorded in " + file + "; omit --resume"
                             : "an unfinished roll is recorded in " + file + "; add --resume or --start-over");
         }
+        return progress;
+    }
+
+    private static void requireUnfinishedAmong(List<RollTarget> all, RollProgress progress, Path file)
+            throws CallException {
         for (String name : progress.unfinished()) {
-            if (all.stream().noneMatch(step -> step.target().name().equals(name))) {
+            if (all.stream().noneMatch(target -> target.name().equals(name))) {
                 throw new CallException(
                         ExitCode.PRECONDITION,
                         "the unfinished roll stopped at " + name
@@ -193,76 +241,65 @@ public final class RollCommand extends SessionCommand {
                                 + file);
             }
         }
-        return progress;
     }
 
-    /** The target at which the roll stopped comes first, so that two are never drained together. */
-    private static List<Step> remaining(List<Step> all, RollProgress progress) {
-        List<String> unfinished = progress.unfinished();
-        return all.stream()
-                .filter(step -> !progress.isDone(step.target()))
-                .sorted(Comparator.comparing(
-                        step -> !unfinished.contains(step.target().name())))
-                .toList();
+    private static Report report(String kind, Map<RollTarget, List<String>> commands) {
+        return new Report(kind)
+                .field(
+                        "steps",
+                        commands.entrySet().stream()
+                                .map(step ->
+                                        Report.object("target", step.getKey().name(), "command", step.getValue()))
+                                .toList());
     }
 
-    private List<String> obstacles(List<Step> steps, RollProgress progress) {
-        List<String> obstacles = new ArrayList<>();
-        for (Step step : steps) {
-            RollTarget target = step.target();
-            if (!progress.unfinished().contains(target.name())) {
-                obstacles.addAll(target.obstacles());
-            }
-            if (!allowDowntime) {
-                target.downtime()
-                        .forEach(effect -> obstacles.add(
-                                "without " + target.name() + ", " + effect + " (--allow-downtime accepts this)"));
-            }
-        }
-        return obstacles;
-    }
-
-    private int foresee(List<Step> all, RollProgress progress) throws CallException {
-        List<Step> steps = remaining(all, progress);
-        List<String> obstacles = obstacles(steps, progress);
-        if (!steps.isEmpty()) {
-            steps.get(0).target().checkOthers().ifPresent(obstacles::add);
-        }
-        Report report = new Report("RollForeseen")
+    private int foresee(Map<RollTarget, List<String>> commands, Preflight preflight) throws CallException {
+        List<String> obstacles = new ArrayList<>(preflight.obstacles());
+        obstacles.addAll(preflight.objections());
+        preflight.checkHealth().ifPresent(obstacles::add);
+        Report report = report("RollForeseen", commands)
                 .field("possible", obstacles.isEmpty())
-                .field("steps", steps.stream().map(Step::fields).toList())
                 .field("obstacles", obstacles);
-        steps.forEach(
-                step -> report.line("would restart " + step.target().name() + ": " + String.join(" ", step.command())));
+        commands.forEach(
+                (target, command) -> report.line("would restart " + target.name() + ": " + String.join(" ", command)));
+        if (commands.isEmpty() && pendingRestart) {
+            report.line(NOTHING_PENDING);
+        }
         obstacles.forEach(obstacle -> report.line("blocked: " + obstacle, Tone.BAD));
         session().print(report);
         return (obstacles.isEmpty() ? ExitCode.OK : ExitCode.PRECONDITION).number();
     }
 
-    private int roll(List<Step> all, RollProgress progress) throws CallException {
-        List<Step> steps = remaining(all, progress);
-        List<String> obstacles = obstacles(steps, progress);
-        if (!obstacles.isEmpty()) {
-            throw new CallException(
-                    ExitCode.PRECONDITION,
-                    obstacles.get(0) + (obstacles.size() > 1 ? "; --dry-run lists all obstacles" : ""));
+    private void check(Preflight preflight) throws CallException {
+        requireNone(preflight.obstacles());
+        if (preflight.progress().unfinished().isEmpty()) {
+            // A slave that only lags makes the leader object too, but is no reason to reject the roll.
+            await(preflight::checkHealth);
+            requireNone(preflight.objections());
         }
-        Report report = new Report("Roll")
-                .field("steps", steps.stream().map(Step::fields).toList());
-        int number = all.size() - steps.size();
-        for (Step step : steps) {
-            number++;
-            if (!restart(step, progress, "[" + number + "/" + all.size() + "] ")) {
-                String host = step.target().placeholders().get("host");
-                session()
-                        .print(report.field("next", host)
-                                .line("restart " + host + " now, and repeat the command with --resume"));
-                return ExitCode.OK.number();
-            }
-            report.line("restarted: " + step.target().name());
+    }
+
+    private int roll(Roll roll, Map<RollTarget, List<String>> commands, RollProgress progress) throws CallException {
+        List<RollTarget> released = restart(roll, commands, progress);
+        Report report = report("Roll", commands);
+        commands.keySet().stream()
+                .filter(progress::isDone)
+                .forEach(target -> report.line("restarted: " + target.name()));
+        if (!released.isEmpty()) {
+            List<String> hosts = released.stream()
+                    .map(target -> target.placeholders().get("host"))
+                    .toList();
+            session()
+                    .print(report.field("next", hosts.getFirst())
+                            .field("nextMachines", hosts)
+                            .line("restart " + String.join(", ", hosts)
+                                    + " now, and repeat the command with --resume"));
+            return ExitCode.OK.number();
         }
         List<String> failures = List.of();
-        if (!ofControllers && !noBalance) {
+        if (progress.isEmpty()) {
+            report.line(NOTHING_PENDING);
+        } else if (!ofControllers && !noBalance) {
             Balancer.Result balanced = new Balancer(session(), false).balance("");
             failures = balanced.failures();
             report.line("balanced: " + Plural.count(balanced.moved(), "master") + " moved");
@@ -273,28 +310,39 @@ public final class RollCommand extends SessionCommand {
         return (failures.isEmpty() ? ExitCode.OK : ExitCode.FAILED).number();
     }
 
-    /** Returns false if the caller must restart the target now. */
-    private boolean restart(Step step, RollProgress progress, String prefix) throws CallException {
+    private static void requireNone(List<String> obstacles) throws CallException {
+        if (!obstacles.isEmpty()) {
+            throw new CallException(
+                    ExitCode.PRECONDITION,
+                    obstacles.getFirst() + (obstacles.size() > 1 ? "; --dry-run lists all obstacles" : ""));
+        }
+    }
+
+    private void await(Waiting.Step step) throws CallException {
+        session().waiting().until(Waiting.patiently(step), atMost, "nothing was changed");
+    }
+
+    /** Returns the targets that the caller must restart now. */
+    private List<RollTarget> restart(Roll roll, Map<RollTarget, List<String>> commands, RollProgress progress)
+            throws CallException {
+        Supplier<String> drained = () -> String.join(", ", progress.unfinished());
         Supplier<String> advice = () -> progress.isEmpty()
                 ? "nothing was changed"
-                : (progress.unfinished().isEmpty() ? "" : step.target().name() + " may still be drained; ")
+                : (drained.get().isEmpty() ? "" : drained.get() + " may still be drained; ")
                         + "to continue, repeat the command with --resume";
         try {
             return session().onInterrupt().during(advice, () -> {
-                Restart restart = new Restart(session(), progress, step.target(), prefix, atMost);
-                if (!exec.equals(BY_CALLER)) {
-                    restart.run(step.command(), settle);
-                } else if (progress.executedAtWallMs(step.target()).isEmpty()) {
-                    restart.release(settle);
-                } else {
-                    restart.finish();
+                if (exec.equals(BY_CALLER)) {
+                    return roll.release();
                 }
-                return progress.isDone(step.target());
+                roll.run(commands);
+                return List.of();
             });
         } catch (CallException e) {
             throw new CallException(
                     ExitCode.FAILED,
-                    "the roll stopped at " + step.target().name() + ": " + e.getMessage() + "; " + advice.get());
+                    "the roll stopped" + (drained.get().isEmpty() ? "" : " at " + drained.get()) + ": " + e.getMessage()
+                            + "; " + advice.get());
         }
     }
 }

@@ -69,10 +69,19 @@ final class RollProgress {
         return DONE.equals(states.getProperty(target.name()));
     }
 
+    boolean isUnfinished(RollTarget target) {
+        return has(target.name()) && !isDone(target);
+    }
+
+    boolean has(String name) {
+        return states.containsKey(name);
+    }
+
     /** The names of the targets that the roll may have left drained. */
     List<String> unfinished() {
         return states.stringPropertyNames().stream()
                 .filter(name -> !DONE.equals(states.getProperty(name)))
+                .sorted()
                 .toList();
     }
 
@@ -84,26 +93,38 @@ final class RollProgress {
                 : OptionalLong.of(Long.parseLong(state));
     }
 
-    /** Forgets all restarts, but not which target is still drained. */
+    /** Forgets all restarts, but not which targets are still drained. */
     void startOver() {
         states.values().removeIf(DONE::equals);
         states.replaceAll((name, state) -> BEGUN);
     }
 
     void begin(RollTarget target) throws CallException {
-        save(target, BEGUN);
+        states.setProperty(target.name(), BEGUN);
+        save();
     }
 
-    void executed(RollTarget target, long startedAtWallMs) throws CallException {
-        save(target, Long.toString(startedAtWallMs));
+    /** For a target whose drain was rejected. */
+    void forget(RollTarget target) throws CallException {
+        states.remove(target.name());
+        if (states.isEmpty()) {
+            delete();
+        } else {
+            save();
+        }
+    }
+
+    void executed(List<RollTarget> targets, long startedAtWallMs) throws CallException {
+        targets.forEach(target -> states.setProperty(target.name(), Long.toString(startedAtWallMs)));
+        save();
     }
 
     void finish(RollTarget target) throws CallException {
-        save(target, DONE);
+        states.setProperty(target.name(), DONE);
+        save();
     }
 
-    private void save(RollTarget target, String state) throws CallException {
-        states.setProperty(target.name(), state);
+    private void save() throws CallException {
         StringWriter text = new StringWriter();
         try {
             states.store(text, "Progress of mqctl roll");

@@ -363,7 +363,9 @@ public final class Controllers {
             throw new CallException(
                     code,
                     status.getMessage() + " (" + status.getCode() + ", from " + from + ")"
-                            + (status.getCode() == StatusCode.NO_PERMISSION ? "; " + REJECTED : ""));
+                            + (status.getCode() == StatusCode.NO_PERMISSION ? "; " + REJECTED : ""),
+                    false,
+                    status.getCode());
         }
         return frame;
     }

@@ -51,6 +51,8 @@ final class CoreMqctl implements AutoCloseable {
             } catch (BadRequestException e) {
                 throw new AssertionError(e);
             }
+        } else if (request.getOperator().hasDrainForecast()) {
+            return FakeController.status(StatusCode.UNSUPPORTED, "");
         } else if (request.getOperator().hasNodeStatus()) {
             reply.getOperatorBuilder()
                     .getNodeStatusBuilder()

@@ -1,2 +1,2 @@
-/** Changes masters: elections, switchovers, drains, balancing and pauses, with their forecasts. */
+/** Changes masters: elections, switchovers, balancing and pauses, with their forecasts. */
 package io.mqcontroller.mqctl.group.mastership;

@@ -2,15 +2,19 @@ package io.mqcontroller.agent.addresses;
 
 import io.mqcontroller.agent.addresses.ConfirmedRoutes.Registrant;
 import io.mqcontroller.agent.addresses.ConfirmedRoutes.TopicRoute;
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.jobs.TaskQueue;
 import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.jobs.logging.BrokerLog;
 import io.mqcontroller.agent.peers.NameServers;
+import io.mqcontroller.agent.runtime.Clock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -36,6 +40,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class RouteRegistration {
+    /** Covers a period of RocketMQ's scan of the name servers, and its connection attempt. */
+    private static final long UNSCANNED_MS = 10_000;
+
     private final BrokerController broker;
     private final BooleanSupplier stopped;
     private final Function<String, List<String>> replacedBy;
@@ -48,6 +55,8 @@ public final class RouteRegistration {
     private final Map<String, String> completed = new ConcurrentHashMap<>();
 
     private final Map<String, ConfirmedRoutes> routesByNameServer = new ConcurrentHashMap<>();
+    private final TaskQueue updates = new TaskQueue(JobKind.UPDATE_ROUTES, 1);
+    private volatile Added added = new Added(List.of(), 0);
     private volatile long masterRouteDueNanos = System.nanoTime();
 
     public RouteRegistration(
@@ -86,12 +95,69 @@ public final class RouteRegistration {
         Registration registration = new Registration(TopicConfigAndMappingSerializeWrapper.from(topics));
         try {
             return calls.callAll(
-                    broker.getBrokerOuterAPI().getRemotingClient().getAvailableNameSrvList(),
-                    address -> awaitTurn(registration.sender) ? send(address, registration) : Optional.empty(),
+                    targets(),
+                    address -> awaitTurn(registration.sender)
+                                    && nameServers.configured().contains(address)
+                            ? send(address, registration)
+                            : Optional.empty(),
                     oneway ? 0 : config.getRegisterBrokerTimeoutMills());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return List.of();
+        }
+    }
+
+    /** RocketMQ finds out only every few seconds which name servers it can reach, so a new one counts as reachable meanwhile. */
+    private List<String> targets() {
+        List<String> available = broker.getBrokerOuterAPI().getRemotingClient().getAvailableNameSrvList();
+        Added recent = added;
+        return nameServers.configured().stream()
+                .filter(address -> available.contains(address) || recent.includes(address))
+                .distinct()
+                .toList();
+    }
+
+    /** Brings the routes up to date with the keys that have changed in the running broker. Does not block. */
+    public void onSettingsChanged(Set<String> keys) {
+        if (keys.contains("namesrvAddr") || keys.contains("brokerPermission")) {
+            updates.replaceOldestIfFull(this::followSettings);
+        }
+    }
+
+    /**
+     * Closes the connections to removed name servers last, which makes those drop the broker. An unregistration could overtake the new
+     * registration, if the list has only got another name for the same server.
+     */
+    private void followSettings() {
+        if (stopped.getAsBoolean()) {
+            return;
+        }
+        List<String> before = nameServers.configured();
+        Map<String, Optional<String>> tunnels = new HashMap<>();
+        before.forEach(address -> tunnels.put(address, tunnelTo.apply(address)));
+        nameServers.reconfigure();
+        List<String> now = nameServers.configured();
+        added = new Added(
+                now.stream()
+                        .filter(address -> !before.contains(address) || added.includes(address))
+                        .toList(),
+                System.nanoTime());
+        if (!broker.isIsolated()) {
+            broker.registerBrokerAll(true, false, true);
+        }
+        tunnels.keySet().removeIf(now::contains);
+        tunnels.forEach((removed, tunnel) -> {
+            tunnel.ifPresent(nameServers::disconnect);
+            nameServers.disconnect(removed);
+            routesByNameServer.remove(removed);
+            completed.remove(removed);
+        });
+    }
+
+    /** The name servers that the last change of the list has added. */
+    private record Added(List<String> addresses, long atNanos) {
+        boolean includes(String address) {
+            return addresses.contains(address) && Clock.msSince(atNanos) < UNSCANNED_MS;
         }
     }
 

@@ -6,8 +6,11 @@ import io.mqcontroller.agent.compat.Feature;
 import io.mqcontroller.agent.compat.StoreInternals;
 import io.mqcontroller.agent.compat.StoreLockStandIn;
 import io.mqcontroller.agent.config.BrokerSettings;
+import io.mqcontroller.agent.config.CentralSettingsFile;
+import io.mqcontroller.agent.config.CentralSettingsFollower;
 import io.mqcontroller.agent.config.CertificateRenewal;
 import io.mqcontroller.agent.config.EffectiveSettings;
+import io.mqcontroller.agent.config.WrittenConfiguration;
 import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.health.HealthMonitor;
 import io.mqcontroller.agent.health.diagnostics.DiagnosticsFiles;
@@ -68,6 +71,7 @@ final class AgentAssembly {
     private final LossTracking losses;
     private final RocketMqBrokerReplica replica;
     private final BrokerAgent agent;
+    private final CentralSettingsFollower centralSettings;
 
     /** @param ownAddress reaches this broker whatever its role is */
     AgentAssembly(
@@ -75,6 +79,7 @@ final class AgentAssembly {
             Supplier<String> ownAddress,
             Consumer<Boolean> toggleServices,
             LongConsumer routeDelay,
+            WrittenConfiguration configuration,
             Launch launch) {
         this.broker = broker;
         this.ownAddress = ownAddress;
@@ -118,6 +123,12 @@ final class AgentAssembly {
                 config.get(AgentKeys.LOOK_UP_CONTROLLERS),
                 StoreFiles.of(settings.properties()).root());
         agent = new BrokerAgent(config, replica, permit, controllers, launch.login(), new BrokerLog());
+        centralSettings = new CentralSettingsFollower(
+                configuration,
+                CentralSettingsFile.of(settings),
+                launch.central().stored(),
+                storeJobs);
+        agent.serveSettings(centralSettings);
         agent.serveTruncations(losses.truncations());
         if (Feature.DIAGNOSTICS.isAvailable()) {
             agent.serveDiagnostics(DiagnosticsFiles.serviceFor(settings)::collect);
@@ -218,6 +229,7 @@ final class AgentAssembly {
         losses.start(jobs);
         fencing.positions().start(files, storeJobs);
         store.retention().start(storeJobs);
+        centralSettings.start();
         agent.start();
         if (Feature.WARM_UP.isAvailable()) {
             JobKind.WARM_UP

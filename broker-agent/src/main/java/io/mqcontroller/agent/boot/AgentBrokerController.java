@@ -44,6 +44,7 @@ final class AgentBrokerController extends BrokerController {
             this::tunnelTo,
             () -> Objects.requireNonNullElse(getReplicasManager().getBrokerControllerId(), -1L));
     private final Optional<RestingServices> resting;
+    private final WrittenConfiguration written;
 
     /** Null until RocketMQ has made the store. */
     private volatile AgentAssembly parts;
@@ -57,7 +58,9 @@ final class AgentBrokerController extends BrokerController {
     private AgentBrokerController(Launch launch, BrokerSettings settings) {
         super(settings.broker(), settings.server(), settings.client(), settings.store(), settings.auth());
         this.launch = launch;
-        ServiceInternals.replaceConfiguration(this, WrittenConfiguration.of(settings));
+        written = WrittenConfiguration.of(
+                launch.central().overlay(), launch.withProxy(), registration::onSettingsChanged);
+        ServiceInternals.replaceConfiguration(this, written);
         ClientInternals.resolveWith(
                 getBrokerOuterAPI().getRemotingClient(), new OffLoopResolver(InetAddress::getAllByName));
         if (Feature.RESTING_SERVICES.isAvailable()) {
@@ -82,7 +85,12 @@ final class AgentBrokerController extends BrokerController {
             Optional.ofNullable(getTimerMessageStore()).ifPresent(BulkFlushWheel::replaceIn);
         }
         parts = new AgentAssembly(
-                this, super::getBrokerAddr, super::changeSpecialServiceStatus, registration::delayMasterRoute, launch);
+                this,
+                super::getBrokerAddr,
+                super::changeSpecialServiceStatus,
+                registration::delayMasterRoute,
+                written,
+                launch);
         escapeBridge = parts.clients().revivalReads();
         return true;
     }

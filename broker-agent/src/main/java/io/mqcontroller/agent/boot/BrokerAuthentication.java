@@ -34,6 +34,11 @@ final class BrokerAuthentication {
     private volatile Supplier<List<ReplicaView>> agent = List::of;
 
     /** @throws IllegalArgumentException if the credentials are incomplete */
+    static void check(BrokerSettings settings) {
+        var _ = BrokerCredentials.parse(settings.auth().getInnerClientAuthenticationCredentials());
+    }
+
+    /** @param settings those of the running broker */
     BrokerAuthentication(BrokerSettings settings, ReplicationTls tls) {
         this.settings = settings;
         credentials = BrokerCredentials.parse(settings.auth().getInnerClientAuthenticationCredentials());

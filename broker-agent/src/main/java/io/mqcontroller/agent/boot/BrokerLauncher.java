@@ -9,6 +9,7 @@ import io.mqcontroller.agent.compat.RocketMqRelease;
 import io.mqcontroller.agent.config.BrokerArguments;
 import io.mqcontroller.agent.config.BrokerLogin;
 import io.mqcontroller.agent.config.BrokerSettings;
+import io.mqcontroller.agent.config.CentralOverlay;
 import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.core.reports.Work;
@@ -37,6 +38,7 @@ import io.mqcontroller.shared.text.Plural;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +46,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -65,9 +68,7 @@ final class BrokerLauncher {
         Scheduler.logTo(new BrokerLog());
         RocketMqRelease release = RocketMqRelease.running();
         if (arguments.print().isPresent()) {
-            BrokerSettings settings = BrokerSettings.read(arguments);
-            settings.notices().forEach(notice -> System.out.println("# " + notice));
-            settings.lines(arguments.print().get()).forEach(System.out::println);
+            print(arguments, arguments.print().get());
             return;
         }
         SecretFilter.install();
@@ -97,7 +98,7 @@ final class BrokerLauncher {
         if (lacksCertificates) {
             reportMissingCertificates(arguments);
         }
-        BrokerAuthentication authentication = new BrokerAuthentication(settings, tls);
+        BrokerAuthentication.check(settings);
         agent.masterService().ifPresent(service -> requirePod());
         StoreFiles files = StoreFiles.of(settings.properties());
         StorePreparation store = new StorePreparation(
@@ -109,12 +110,15 @@ final class BrokerLauncher {
         ProbePort probes = new ProbePort(
                 new InetSocketAddress(settings.server().getBindAddress(), agent.get(AgentKeys.PROBE_PORT)),
                 broker::get);
+        SettingsPreparation central = new SettingsPreparation(settings, BrokerLauncher::say);
         AtomicBoolean started = new AtomicBoolean();
         Launch launch;
         try {
             if (arguments.check()) {
                 store.check();
-                listLinesForRemoval(settings);
+                CentralOverlay overlay = central.preview();
+                overlay.origins(arguments).forEach(BrokerLauncher::say);
+                listLinesForRemoval(overlay);
                 say("found nothing in " + arguments.file().get() + " or " + files.root() + " that prevents a start");
                 return;
             } else if (arguments.resetStore()) {
@@ -130,7 +134,11 @@ final class BrokerLauncher {
             WorkMonitor work = monitorWork(settings, login, started::get);
             // Before the store is read, which can take longer than a liveness probe waits.
             probes.open(HandoverFile.existsIn(files.root()));
-            launch = new Launch(settings, login, authentication, lock, store.prepare(), probes::close, work);
+            Optional<Path> setAside = store.prepare();
+            SettingsPreparation.Found found = central.prepare(login);
+            BrokerAuthentication authentication =
+                    new BrokerAuthentication(found.overlay().settings(), tls);
+            launch = new Launch(found, proxy.isPresent(), login, authentication, lock, setAside, probes::close, work);
         } catch (IOException | UncheckedIOException e) {
             throw StartFailure.of("the store " + files.root() + " cannot be checked or repaired", e);
         }
@@ -142,6 +150,15 @@ final class BrokerLauncher {
         if (proxy.isPresent()) {
             proxy.get().start(arguments.proxyFile(), broker.get());
         }
+    }
+
+    private static void print(BrokerArguments arguments, BrokerArguments.Print which) {
+        Consumer<String> comment = line -> System.out.println("# " + line);
+        BrokerSettings file = BrokerSettings.read(arguments);
+        file.notices().forEach(comment);
+        CentralOverlay overlay = new SettingsPreparation(file, comment).preview();
+        overlay.origins(arguments).forEach(comment);
+        overlay.settings().lines(which).forEach(System.out::println);
     }
 
     private static void closeConfigurationAndLogs(BrokerArguments arguments) {
@@ -172,11 +189,11 @@ final class BrokerLauncher {
         return enabled.keySet().stream().filter(enabled::get).collect(Collectors.toSet());
     }
 
-    private static void listLinesForRemoval(BrokerSettings settings) {
-        List<String> lines = settings.missingWithoutAgent();
+    private static void listLinesForRemoval(CentralOverlay overlay) {
+        List<String> lines = overlay.missingWithoutAgent();
         if (!lines.isEmpty()) {
-            say("before you remove the agent, set these lines in " + settings.file()
-                    + ", or RocketMQ's own broker can lose messages:");
+            say("before you remove the agent, set these lines in "
+                    + overlay.file().file() + ", or RocketMQ's own broker can lose messages:");
             lines.forEach(System.out::println);
         }
     }

@@ -16,10 +16,16 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record Launch(
-        BrokerSettings settings,
+        SettingsPreparation.Found central,
+        boolean withProxy,
         ControllerAccess login,
         BrokerAuthentication authentication,
         BrokerStoreLock lock,
         Optional<Path> setAside,
         Runnable closeProbes,
-        WorkMonitor work) {}
+        WorkMonitor work) {
+    /** The configuration of the running broker, with its central settings. */
+    BrokerSettings settings() {
+        return central.overlay().settings();
+    }
+}

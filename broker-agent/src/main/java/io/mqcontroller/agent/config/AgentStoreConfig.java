@@ -46,6 +46,12 @@ public final class AgentStoreConfig extends MessageStoreConfig {
         thisRetentionWritten = true;
     }
 
+    /** Makes {@code fileReservedTime} unset again. The hold on unconsumed messages returns before the time becomes shorter. */
+    void unsetRetention(int defaultHours) {
+        thisRetentionWritten = false;
+        super.setFileReservedTime(defaultHours);
+    }
+
     /** Whether {@code fileReservedTime} is set. Otherwise an expired file stays for consumers that have not read it. */
     public boolean hasWrittenRetention() {
         return thisRetentionWritten;
@@ -155,6 +161,12 @@ public final class AgentStoreConfig extends MessageStoreConfig {
     /** Whether {@code minInSyncReplicas} was set, at the start or since. Otherwise it follows the group. */
     public boolean isMinimumWritten() {
         return thisMinimumIsWritten;
+    }
+
+    /** Makes {@code minInSyncReplicas} follow the group again. */
+    synchronized void unsetMinimum() {
+        thisMinimumIsWritten = false;
+        deriveMinimum();
     }
 
     /** Sets the minimum that the controllers have decided for the group. */

@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.rocketmq.auth.config.AuthConfig;
 import org.apache.rocketmq.broker.BrokerPathConfigHelper;
 import org.apache.rocketmq.common.BrokerConfig;
@@ -40,7 +41,7 @@ import org.apache.rocketmq.store.config.FlushDiskType;
 /**
  * Holds the configuration of a broker with the agent, as RocketMQ's objects and as keys.
  *
- * @param properties the keys of the file
+ * @param properties the keys of the file, and the central settings if a {@link CentralOverlay} has made this
  * @param notices what counts differently from how it is written, a line each
  * @param durabilityWarnings the misspelt keys and values that put messages at risk, a line each
  * @param unreplicatedFeatures the keys that are on and keep state where it is not replicated
@@ -263,6 +264,19 @@ public record BrokerSettings(
     /** The lines that this broker's file needs before RocketMQ's own launcher starts it. */
     public List<String> missingWithoutAgent() {
         return BrokerDefaults.missingWithoutAgent(properties, BrokerConf.readAsRocketMq(file));
+    }
+
+    /** The effective value of each key that has one. */
+    SortedMap<String, String> values() {
+        SortedMap<String, String> values = new TreeMap<>();
+        // A few keys set a field of another name.
+        Stream.concat(Stream.of(properties), parts().stream().map(MixAll::object2Properties))
+                .forEach(some -> some.stringPropertyNames().forEach(key -> values.put(key, some.getProperty(key))));
+        // The program may have been deleted since the start, which must not prevent a change of another key.
+        Properties withoutProgram = (Properties) properties.clone();
+        withoutProgram.remove(AgentKeys.ROLE_CHANGE_COMMAND.name());
+        values.putAll(AgentConfig.effective(withoutProgram));
+        return values;
     }
 
     /** Formats the effective values as lines of a file; secrets are left out. */

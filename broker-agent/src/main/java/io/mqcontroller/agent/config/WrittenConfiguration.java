@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.config;
 
-import io.mqcontroller.agent.runtime.AgentConfig;
+import io.mqcontroller.proto.controller.CentralSetting;
+import io.mqcontroller.proto.controller.CentralSettings;
 import io.mqcontroller.shared.broker.KeyClass;
 import io.mqcontroller.shared.config.Secrets;
 import io.mqcontroller.shared.files.PrivateFiles;
@@ -8,11 +9,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.apache.rocketmq.common.AbortProcessException;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
@@ -21,32 +26,112 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Checks, writes and applies the changes of {@code mqadmin updateBrokerConfig}, each by its {@link KeyClass}.
+ * Changes the configuration of a running broker, each key by its {@link KeyClass}. It applies the central settings, and checks, writes and
+ * applies the changes of {@code mqadmin updateBrokerConfig}.
  * RocketMQ would apply any key, replace the file by all its values, unescaped, and show its secrets to any client.
  */
 @NullMarked
 public final class WrittenConfiguration extends Configuration {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
 
+    /** Holds the objects of the running broker. */
     private final BrokerSettings settings;
-    private final Set<String> keys;
 
-    private WrittenConfiguration(BrokerSettings settings) {
-        super(LOG, settings.broker(), settings.server(), settings.client(), settings.store());
+    private final Set<String> keys;
+    private final Map<String, String> startedWith;
+    private final Set<String> readByProxy;
+    private final Consumer<Set<String>> onChange;
+
+    /** The keys whose central value has changed since the start. */
+    private final SortedSet<String> changedCentrally = new TreeSet<>();
+
+    private volatile Outcome outcome;
+
+    /**
+     * What has become of the newest central settings.
+     *
+     * @param pendingRestart the keys whose value changes at the next start
+     */
+    record Outcome(CentralOverlay overlay, List<String> pendingRestart) {}
+
+    private WrittenConfiguration(CentralOverlay start, boolean withProxy, Consumer<Set<String>> onChange) {
+        BrokerSettings running = start.settings();
+        super(LOG, running.broker(), running.server(), running.client(), running.store());
+        settings = running;
         registerConfig(settings.properties());
-        this.settings = settings;
         keys = BrokerSettings.keys(settings.parts());
+        startedWith = settings.values();
+        readByProxy = withProxy ? Set.of(AddressCheck.NAME_SERVERS) : Set.of();
+        this.onChange = onChange;
+        outcome = new Outcome(start, List.of());
     }
 
-    public static WrittenConfiguration of(BrokerSettings settings) {
-        return new WrittenConfiguration(settings);
+    /**
+     * Takes over the configuration with which a broker starts.
+     *
+     * @param withProxy whether a proxy runs in the process; it reads the name servers only at its start
+     * @param onChange takes the keys that have changed in the running broker; it must not block
+     */
+    public static WrittenConfiguration of(CentralOverlay start, boolean withProxy, Consumer<Set<String>> onChange) {
+        return new WrittenConfiguration(start, withProxy, onChange);
+    }
+
+    Outcome outcome() {
+        return outcome;
+    }
+
+    /** Replaces the central settings. A key that has none any more returns to the file's value or to its default. Writes no file. */
+    synchronized void follow(CentralSettings central) {
+        CentralOverlay before = outcome.overlay();
+        CentralOverlay next = CentralOverlay.of(before.file(), central);
+        Map<String, String> values = next.settings().values();
+        SortedSet<String> changed = next.keysChangedSince(before);
+        changedCentrally.addAll(changed);
+        apply(changed.stream().filter(key -> canChangeNow(key, values)).toList(), next.settings());
+        List<String> pending = changedCentrally.stream()
+                .filter(key -> KeyClass.of(key).orElseThrow() == KeyClass.NOW && !readByProxy.contains(key)
+                        ? !canChangeNow(key, values)
+                        : !Objects.equals(values.get(key), startedWith.get(key)))
+                .toList();
+        outcome = new Outcome(next, pending);
+        LOG.info(
+                "agent: event=central_settings revision={} changed={} pendingRestart={}",
+                central.getRevision(),
+                changed,
+                pending);
+        List<String> known = before.describe();
+        next.describe().stream().filter(line -> !known.contains(line)).forEach(line -> LOG.info("agent: {}", line));
+    }
+
+    /** RocketMQ cannot return to having no value, as with a list of name servers that only a central setting has given. */
+    private static boolean canChangeNow(String key, Map<String, String> values) {
+        return KeyClass.of(key).orElseThrow() == KeyClass.NOW
+                && !values.getOrDefault(key, "").isEmpty();
+    }
+
+    /** Gives these keys of the running broker the values that they have in another configuration. */
+    private void apply(List<String> changed, BrokerSettings source) {
+        Map<String, String> values = source.values();
+        Properties update = new Properties();
+        for (String key : changed) {
+            // These two keys mean something else while they are unset.
+            if (key.equals("fileReservedTime") && !source.store().hasWrittenRetention()) {
+                settings.store().unsetRetention(source.store().configuredRetentionHours());
+            } else if (key.equals("minInSyncReplicas") && !source.store().isMinimumWritten()) {
+                settings.store().unsetMinimum();
+            } else {
+                update.setProperty(key, values.getOrDefault(key, ""));
+            }
+        }
+        super.update(update);
+        onChange.accept(Set.copyOf(changed));
     }
 
     /** @throws AbortProcessException with the response to a request of which nothing was applied */
     @Override
-    public void update(Properties request) {
+    public synchronized void update(Properties request) {
         SortedMap<String, String> changes = new TreeMap<>();
-        Properties effectiveNow = new Properties();
+        List<String> effectiveNow = new ArrayList<>();
         List<String> deferred = new ArrayList<>();
         try {
             for (String key : new TreeSet<>(request.stringPropertyNames())) {
@@ -58,7 +143,7 @@ public final class WrittenConfiguration extends Configuration {
                 String value = TypedValues.require(key, request.getProperty(key).strip(), settings.parts());
                 changes.put(key, value);
                 if (keyClass == KeyClass.NOW) {
-                    effectiveNow.setProperty(key, value);
+                    effectiveNow.add(key);
                 } else {
                     deferred.add(key);
                 }
@@ -66,15 +151,21 @@ public final class WrittenConfiguration extends Configuration {
             if (changes.isEmpty()) {
                 return;
             }
-            requireStart(changes);
+            BrokerSettings file = requireStart(changes);
             write(changes, deferred);
+            outcome = new Outcome(outcome.overlay().onFile(file), outcome.pendingRestart());
+            apply(effectiveNow, file);
         } catch (IllegalArgumentException e) {
             throw new AbortProcessException(ResponseCode.NO_PERMISSION, "nothing was changed: " + e.getMessage());
         }
-        super.update(effectiveNow);
     }
 
     private KeyClass acceptedClassOf(String key) {
+        CentralSetting central = outcome.overlay().accepted().get(key);
+        if (central != null) {
+            throw new IllegalArgumentException(key + " is a central setting; change it with \"mqctl config set " + key
+                    + " VALUE " + CentralOverlay.optionsFor(central) + "\", or remove it with \"mqctl config unset\"");
+        }
         String editFile = "edit " + settings.file() + ", and restart the broker";
         KeyClass keyClass = KeyClass.of(key)
                 .filter(_ -> keys.contains(key))
@@ -86,12 +177,15 @@ public final class WrittenConfiguration extends Configuration {
         return keyClass;
     }
 
-    /** Rejects values with which the agent would not start again. */
-    private void requireStart(SortedMap<String, String> changes) {
-        Properties changed = new Properties();
-        changed.putAll(settings.properties());
-        changed.putAll(changes);
-        AgentConfig.withoutHost(changed);
+    /** Returns the file's configuration with the changes, unless the agent would not start with it. */
+    private BrokerSettings requireStart(SortedMap<String, String> changes) {
+        BrokerSettings file = outcome.overlay().file();
+        BrokerSettings changed = file.with(changes);
+        List<String> errors = changed.errorsBeyond(file);
+        if (!errors.isEmpty()) {
+            throw new IllegalArgumentException(String.join("\n", errors));
+        }
+        return changed;
     }
 
     private void write(SortedMap<String, String> changes, List<String> deferred) {

@@ -22,6 +22,7 @@ public enum JobKind implements Executor {
     STORE_CONTROLLERS(DISK, 10_000, "the update of the file of controllers"),
     SAMPLE_PROGRESS(NETWORK, 1_000, "the report of long steps"),
     STORE_IDENTITY(DISK, "the update of the identity file"),
+    APPLY_SETTINGS(DISK, 5_000, "the update of the central settings"),
     PROBE_MASTER_PORT(NETWORK, "the probe of the master's port"),
     ROLE_CHANGE_COMMAND(NETWORK, "the role change command"),
     SERVE_PROBES(NETWORK, "a response to a probe"),
@@ -38,6 +39,7 @@ public enum JobKind implements Executor {
     WATCH_COMPANION(DISK, 1_000, "the supervision of the companion"),
     ANNOUNCE_VIRTUAL_IP(NETWORK, "the announcement of the virtual IP"),
     CALL_NAME_SERVER(NETWORK, "a call to a name server"),
+    UPDATE_ROUTES(NETWORK, "the registration after a change of settings"),
     HAND_OVER_PORTS(DISK, "the hand-over of the ports"),
 
     // Clients.

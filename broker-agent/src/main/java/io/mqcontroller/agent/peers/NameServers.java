@@ -3,7 +3,10 @@ package io.mqcontroller.agent.peers;
 import io.mqcontroller.agent.jobs.logging.BrokerLog;
 import io.mqcontroller.agent.peers.Peers.UnreachableException;
 import io.mqcontroller.agent.runtime.Clock;
+import io.mqcontroller.agent.runtime.HostLookup;
+import io.mqcontroller.shared.net.NameServerList;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -191,7 +194,34 @@ public final class NameServers {
         });
     }
 
-    private List<String> configured() {
+    /** Makes all calls use the present value of {@code namesrvAddr}, which RocketMQ would read minutes later, if ever. */
+    public void reconfigure() {
+        BrokerConfig config = broker.getBrokerConfig();
+        List<String> addresses = new ArrayList<>();
+        for (String address : NameServerList.parse(Objects.requireNonNullElse(config.getNamesrvAddr(), ""))) {
+            addresses.addAll(config.isFetchNameSrvAddrByDnsLookup() ? lookedUp(address) : List.of(address));
+        }
+        // RocketMQ shuffles the list, and ignores an empty one.
+        broker.getBrokerOuterAPI().getRemotingClient().updateNameServerAddressList(addresses);
+    }
+
+    private static List<String> lookedUp(String name) {
+        try {
+            return HostLookup.resolve(name).stream()
+                    .map(found -> found.getAddress().getHostAddress() + ":" + found.getPort())
+                    .toList();
+        } catch (IOException e) {
+            new BrokerLog().warn("cannot look up namesrvAddr; RocketMQ tries again later", e);
+            return List.of();
+        }
+    }
+
+    /** Closes the connection to a name server or to a tunnel. */
+    public void disconnect(String address) {
+        peers.disconnect(address);
+    }
+
+    public List<String> configured() {
         List<String> addresses = broker.getBrokerOuterAPI().getRemotingClient().getNameServerAddressList();
         return addresses == null ? List.of() : List.copyOf(addresses);
     }

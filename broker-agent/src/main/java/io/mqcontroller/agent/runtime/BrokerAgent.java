@@ -110,6 +110,11 @@ public final class BrokerAgent {
         link.serveTruncations(handler);
     }
 
+    /** Makes the broker follow the central settings. To be called before {@link #start}. */
+    public void serveSettings(SettingsHandler handler) {
+        link.serveSettings(handler);
+    }
+
     /** Makes the broker's diagnostics accessible through the controllers. The collector must not block. To be called before {@link #start}. */
     public void serveDiagnostics(Function<AgentDiagnosticsRequest, CompletionStage<AgentDiagnostics>> collector) {
         link.serveDiagnostics(collector);

@@ -37,6 +37,7 @@ import io.mqcontroller.proto.controller.NodeKind;
 import io.mqcontroller.proto.controller.RegisterRequest;
 import io.mqcontroller.proto.controller.RelayedResponse;
 import io.mqcontroller.proto.controller.ServerFrame;
+import io.mqcontroller.proto.controller.SettingsReport;
 import io.mqcontroller.proto.controller.SlaveStatus;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.proto.controller.TruncationReport;
@@ -256,6 +257,12 @@ public final class ControllerCodec {
     static ClientFrame withTruncations(ClientFrame heartbeat, TruncationReport report) {
         ClientFrame.Builder frame = heartbeat.toBuilder();
         frame.getHeartbeatBuilder().getStatusBuilder().setTruncations(report);
+        return frame.build();
+    }
+
+    static ClientFrame withSettings(ClientFrame heartbeat, SettingsReport report) {
+        ClientFrame.Builder frame = heartbeat.toBuilder();
+        frame.getHeartbeatBuilder().getStatusBuilder().setSettings(report);
         return frame.build();
     }
 

@@ -40,6 +40,7 @@ final class ControllerLink implements AutoCloseable {
     private volatile Optional<TruncationHandler> truncations = Optional.empty();
     private volatile Optional<Function<AgentDiagnosticsRequest, CompletionStage<AgentDiagnostics>>> diagnostics =
             Optional.empty();
+    private volatile Optional<SettingsHandler> settings = Optional.empty();
     private volatile Consumer<List<String>> trustedRanges = _ -> {};
     private volatile String secret = "";
 
@@ -61,6 +62,10 @@ final class ControllerLink implements AutoCloseable {
 
     void serveTruncations(TruncationHandler handler) {
         truncations = Optional.of(handler);
+    }
+
+    void serveSettings(SettingsHandler handler) {
+        settings = Optional.of(handler);
     }
 
     void serveDiagnostics(Function<AgentDiagnosticsRequest, CompletionStage<AgentDiagnostics>> collector) {
@@ -100,6 +105,9 @@ final class ControllerLink implements AutoCloseable {
         }
         if (frame.hasHeartbeat() && truncations.isPresent()) {
             frame = ControllerCodec.withTruncations(frame, truncations.get().report());
+        }
+        if (frame.hasHeartbeat() && settings.isPresent()) {
+            frame = ControllerCodec.withSettings(frame, settings.get().report());
         }
         send(action.connection(), frame);
     }
@@ -167,6 +175,10 @@ final class ControllerLink implements AutoCloseable {
             } else if (frame.getRequestId() != 0) {
                 if (frame.getHeartbeat().hasLogOrder()) {
                     replica.compareLog(frame.getHeartbeat().getLogOrder());
+                }
+                if (frame.getHeartbeat().hasSettings()) {
+                    settings.ifPresent(
+                            handler -> handler.onSettings(frame.getHeartbeat().getSettings()));
                 }
                 if (frame.hasHeartbeat()) {
                     trustedRanges.accept(frame.getHeartbeat().getTrustedRangesList());

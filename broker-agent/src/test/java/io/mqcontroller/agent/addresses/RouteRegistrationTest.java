@@ -2,8 +2,10 @@ package io.mqcontroller.agent.addresses;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.mqcontroller.agent.metadata.tables.UnstartedBroker;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -12,7 +14,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntSupplier;
@@ -50,6 +54,7 @@ class RouteRegistrationTest {
     private volatile Optional<String> tunnel = Optional.empty();
     private final Map<String, Integer> permissions = new ConcurrentHashMap<>();
     private volatile @Nullable DataVersion seen;
+    private volatile @Nullable Channel registeredOver;
     private volatile boolean missesCalls;
     private NettyRemotingServer nameServer;
     private BrokerController broker;
@@ -108,6 +113,25 @@ class RouteRegistrationTest {
         broker.getBrokerConfig().setRegisterBrokerTimeoutMills(timeoutMs);
         registration.delayMasterRoute(0);
         assertRegisters();
+    }
+
+    @Test
+    void aNewListOfNameServersGetsTheRoutesAndTheRemovedOneLosesItsConnection() {
+        assertRegisters();
+        Channel old = Objects.requireNonNull(registeredOver);
+        unregistered.clear();
+        // Another name of the same server shows that the change unregisters nothing of this broker.
+        String added = "localhost:" + nameServer.localListenPort();
+        broker.getBrokerConfig().setNamesrvAddr(added);
+        broker.setIsolated(true);
+
+        registration.onSettingsChanged(Set.of("namesrvAddr"));
+
+        await().atMost(Duration.ofMinutes(1)).until(() -> !old.isOpen());
+        assertEquals(
+                List.of(added), broker.getBrokerOuterAPI().getRemotingClient().getNameServerAddressList());
+        assertRegisters();
+        assertFalse(unregistered.contains(broker.getBrokerAddr()));
     }
 
     @Test
@@ -214,6 +238,7 @@ class RouteRegistrationTest {
         @Override
         public RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request) {
             if (request.getCode() != RequestCode.UNREGISTER_BROKER) {
+                registeredOver = ctx.channel();
                 return RemotingCommand.createResponseCommand(take(request), "");
             }
             unregistered.add(String.valueOf(request.getExtFields().get("brokerAddr")));

@@ -6,13 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.proto.controller.CentralSettings;
 import io.mqcontroller.shared.broker.BrokerConf;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
+import java.util.TreeMap;
 import org.apache.rocketmq.common.AbortProcessException;
 import org.apache.rocketmq.store.config.FlushDiskType;
 import org.jspecify.annotations.NullMarked;
@@ -108,6 +111,7 @@ class WrittenConfigurationTest {
         "fileReservedTime, 48h, whole number",
         "flushDiskType, SYNC, SYNC_FLUSH",
         "masterLeaseMillis, 1, 300",
+        "namesrvAddr, 'a:1,b:2', semicolons",
         "controllerAddr, '', controllerAddr is missing"
     })
     void aRejectedChangeHasARemedyAndAppliesNothing(String key, String value, String remedy) {
@@ -153,7 +157,7 @@ class WrittenConfigurationTest {
                 """;
         Files.writeString(file, MINIMAL + secrets);
         BrokerSettings settings = start();
-        WrittenConfiguration configuration = WrittenConfiguration.of(settings);
+        WrittenConfiguration configuration = configurationOf(settings);
 
         String shown = configuration.getAllConfigsFormatString() + settings.lines(BrokerArguments.Print.ALL);
         assertFalse(shown.contains("hunter2"), shown);
@@ -184,6 +188,16 @@ class WrittenConfigurationTest {
         return BrokerSettings.read(BrokerArguments.parse("-c", file.toString()));
     }
 
+    private static WrittenConfiguration configurationOf(BrokerSettings running) {
+        CentralOverlay start = new CentralOverlay(
+                running.with(Map.of()),
+                CentralSettings.getDefaultInstance(),
+                running,
+                new TreeMap<>(),
+                new TreeMap<>());
+        return WrittenConfiguration.of(start, false, _ -> {});
+    }
+
     private String rejection(BrokerSettings settings, String... keysAndValues) {
         String before = text();
         AbortProcessException error = assertThrows(AbortProcessException.class, () -> update(settings, keysAndValues));
@@ -204,6 +218,6 @@ class WrittenConfigurationTest {
         for (int i = 0; i < keysAndValues.length; i += 2) {
             changes.setProperty(keysAndValues[i], keysAndValues[i + 1]);
         }
-        WrittenConfiguration.of(settings).update(changes);
+        configurationOf(settings).update(changes);
     }
 }

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.runtime;
 
 import io.mqcontroller.proto.controller.AckRule;
 import io.mqcontroller.proto.controller.ApplyBrokerIdReply;
+import io.mqcontroller.proto.controller.CentralSettings;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ClusterReply;
 import io.mqcontroller.proto.controller.ControllerMember;
@@ -52,6 +53,7 @@ public final class FakeController implements AutoCloseable {
     private volatile List<Long> syncStateSet = List.of();
     private volatile Optional<List<Long>> dispensable = Optional.empty();
     private volatile String secondAddress = "10.0.0.2:10911";
+    private volatile Optional<CentralSettings> settings = Optional.empty();
     private volatile DataOutputStream newest;
 
     public FakeController() throws IOException {
@@ -119,6 +121,11 @@ public final class FakeController implements AutoCloseable {
     /** Until this is called, it responds as a leader without an assessment. */
     public void assess(List<Long> newDispensable) {
         dispensable = Optional.of(newDispensable);
+    }
+
+    /** Until this is called, it does not know the request for central settings. It sends them whatever revision the agent has. */
+    public void hold(CentralSettings central) {
+        settings = Optional.of(central);
     }
 
     /** All requests of this kind so far. */
@@ -236,6 +243,10 @@ public final class FakeController implements AutoCloseable {
                         .setLeaseMs(lease ? 500 : 0)
                         .setAckRule(AckRule.WEAKER));
             }
+            case CENTRAL_SETTINGS ->
+                settings.ifPresentOrElse(
+                        held -> answer.getCentralSettingsBuilder().setSettings(held),
+                        () -> answer.getStatusBuilder().setCode(StatusCode.UNSUPPORTED));
             case GROUP, BROKER_ENDED -> {
                 GroupReply.Builder reply = GroupReply.newBuilder().setGroup(view());
                 dispensable.ifPresent(ids -> reply.getRedundancyBuilder().addAllDispensable(ids));

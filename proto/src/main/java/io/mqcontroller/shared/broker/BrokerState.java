@@ -82,6 +82,8 @@ public enum BrokerState {
     IDENTITY(LOCAL, "brokerIdentity", ""),
     /** A rebuild keeps them, because {@code controllerAddr} may name only machines that are gone. */
     CONTROLLERS(LOCAL, "controllers", ""),
+    /** A copy of what the controllers hold. A rebuild keeps it, so that the replica starts with them even without controllers. */
+    CENTRAL_SETTINGS(LOCAL, "centralSettings", ""),
     /** With {@code checkpoint-parts}, the list of the store's volumes, and {@code checkpoint-progress}, earlier positions of its services. */
     RECOVERY_CHECKPOINT(LOCAL, "checkpoint", ""),
     PROCESS_FILES(LOCAL, "abort lock companion agent-probe", ""),

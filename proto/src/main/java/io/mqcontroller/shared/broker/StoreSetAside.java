@@ -42,6 +42,7 @@ public record StoreSetAside(StoreFiles store) {
     private static final Set<BrokerState> KEPT = EnumSet.of(
             BrokerState.IDENTITY,
             BrokerState.CONTROLLERS,
+            BrokerState.CENTRAL_SETTINGS,
             BrokerState.TRUNCATED_MESSAGES,
             BrokerState.PROCESS_FILES,
             BrokerState.RUNTIME_SETTINGS,

@@ -1,0 +1,130 @@
+package io.mqcontroller.agent.runtime;
+
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.jobs.Wait;
+import io.mqcontroller.proto.controller.CentralSettings;
+import io.mqcontroller.proto.controller.CentralSettingsRequest;
+import io.mqcontroller.proto.controller.ClientFrame;
+import io.mqcontroller.proto.controller.ServerFrame;
+import io.mqcontroller.proto.controller.StatusCode;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks the leader for a group's central settings, for a broker that is starting. It dials all controllers concurrently, and any other
+ * leader that they name. It does not wait for an election, because a broker must start without controllers.
+ */
+@NullMarked
+public final class SettingsFetch {
+    /** Follows the id of the hello. */
+    private static final long REQUEST_ID = 2;
+
+    private static final int MAX_CONNECTIONS = 32;
+
+    private final Controllers controllers;
+    private final ControllerAccess access;
+    private final ClientFrame request;
+    private final Map<String, Call> calls = new HashMap<>();
+    private boolean lookedUp;
+    private boolean ended;
+    private @Nullable ServerFrame ofLeader;
+
+    private SettingsFetch(Controllers controllers, ControllerAccess access, CentralSettingsRequest request) {
+        this.controllers = controllers;
+        this.access = access;
+        this.request = ClientFrame.newBuilder()
+                .setRequestId(REQUEST_ID)
+                .setCentralSettings(request)
+                .build();
+    }
+
+    /**
+     * What a fetch has found.
+     *
+     * @param confirmed whether a leader has served the request
+     * @param newer its settings, if they are newer than those of the request
+     */
+    public record Result(boolean confirmed, Optional<CentralSettings> newer) {}
+
+    /** Returns as soon as the leader has responded, or no controller is left that could, and at the latest after the timeout. */
+    public static Result run(
+            Controllers controllers, ControllerAccess access, CentralSettingsRequest request, long timeoutMs) {
+        SettingsFetch fetch = new SettingsFetch(controllers, access, request);
+        JobKind.LOOK_UP_HOST.execute(fetch::dialAll);
+        Wait.until(fetch::isOver, timeoutMs);
+        Optional<ServerFrame> served = fetch.end().filter(ServerFrame::hasCentralSettings);
+        return new Result(
+                served.isPresent(),
+                served.map(response -> response.getCentralSettings().getSettings())
+                        .filter(settings -> settings.getRevision() > request.getRevision()));
+    }
+
+    private void dialAll() {
+        controllers.addresses().forEach(this::dial);
+        synchronized (this) {
+            lookedUp = true;
+        }
+    }
+
+    private synchronized void dial(String address) {
+        if (!ended && !address.isEmpty() && !calls.containsKey(address) && calls.size() < MAX_CONNECTIONS) {
+            Call call = new Call(address);
+            calls.put(address, call);
+            call.connection.open();
+        }
+    }
+
+    private synchronized boolean isOver() {
+        return ofLeader != null || (lookedUp && calls.values().stream().allMatch(call -> call.over));
+    }
+
+    private synchronized Optional<ServerFrame> end() {
+        ended = true;
+        calls.values().forEach(call -> call.connection.close());
+        return Optional.ofNullable(ofLeader);
+    }
+
+    private synchronized void onResponse(Call call, ServerFrame response) {
+        StatusCode code = response.getStatus().getCode();
+        // A leader of 0.7.0 does not know the request, and no other controller can do better.
+        if (code == StatusCode.OK
+                || (code == StatusCode.UNSUPPORTED
+                        && response.getLeader().getNodeId().equals(call.node))) {
+            ofLeader = response;
+        } else {
+            dial(response.getLeader().getAddress());
+        }
+        call.over = true;
+    }
+
+    private final class Call implements ControllerConnection.Listener {
+        private final ControllerConnection connection;
+        private volatile String node = "";
+        private volatile boolean over;
+
+        Call(String address) {
+            connection = new ControllerConnection(address, access, controllers.hello(address, "starting broker"), this);
+        }
+
+        @Override
+        public void greeted(ServerFrame hello) {
+            node = hello.getHello().getNodeId();
+            connection.send(request);
+        }
+
+        @Override
+        public void received(ServerFrame response) {
+            if (response.getRequestId() == REQUEST_ID) {
+                onResponse(this, response);
+            }
+        }
+
+        @Override
+        public void lost(String reason) {
+            over = true;
+        }
+    }
+}

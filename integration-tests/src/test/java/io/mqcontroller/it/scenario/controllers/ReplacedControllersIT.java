@@ -61,7 +61,7 @@ class ReplacedControllersIT {
                     "both companions are ready",
                     90,
                     () -> cluster.mqctl("group", "describe", servers.groupName(), "-o", "json"),
-                    json -> json.split("\"companion\": ?\"ready\"", -1).length == 3);
+                    json -> json.split("\"companion\" : \"ready\"", -1).length == 3);
             String status = cluster.mqctl("status");
             first.forEach(node -> assertFalse(status.contains(node.address()), status));
 

@@ -4,7 +4,7 @@ import { byId, element, update } from './dom.js';
 import { count, duration, time } from './format.js';
 import { text } from './language.js';
 import { keyOf, lacksMaster } from './model.js';
-import { said } from './translate.js';
+import { findingOf, said } from './translate.js';
 
 const NAMED_GROUPS = 5;
 const NOTICE_MS = 30_000;
@@ -24,6 +24,29 @@ function stayWarnings({ staying, stay }) {
     ...stay.slice(0, NAMED_GROUPS).map(({ group, why }) => `${group}: ${said('CONSOLE', why)}`),
     staying > NAMED_GROUPS && text('places.more', { n: count(staying - NAMED_GROUPS) }),
   ];
+}
+
+/** Asks with the leader's dry run. If that objects, the drain needs a ticked box, and the leader then waives its rule. */
+async function drainQuestion(who, target) {
+  const { data, error } = await call('GET', `drain-forecast?${new URLSearchParams(target)}`);
+  const title = text('actions.drain-who', { who });
+  if (error) return { title, body: target, texts: [said('CONSOLE', error)] };
+  const { stop, controllers, moving, staying } = data;
+  const allow = stop.verdict !== 'yes' && element('input', { id: 'allow-downtime', type: 'checkbox', required: true });
+  return {
+    title, danger: Boolean(allow) || staying > 0,
+    texts: [
+      allow && element('b', { class: 'bad' }, text('places.may-not-stop', { name: who })),
+      ...[...stop.obstacles, ...stop.warnings].map(findingOf),
+      stop.more > 0 && text('places.more', { n: count(stop.more) }),
+      text('actions.drain-until'),
+      controllers.length > 0 && text('actions.drain-controller', { ids: controllers.join(', ') }),
+      moving > 0 && text('actions.drain-moving', { n: count(moving) }),
+      ...stayWarnings(data),
+    ],
+    fields: allow ? [element('label', { class: 'tick' }, allow, text('actions.allow-downtime'))] : [],
+    get body() { return { ...target, allowDowntime: Boolean(allow?.checked) }; },
+  };
 }
 
 /**
@@ -74,25 +97,21 @@ export class Actions {
         && action('switch-over', 'actions.switch-over', 'actions.switch-over-who', [text('actions.switch-over-what')], switchOver.obstacle),
       drained
         ? action('undrain', 'actions.undrain', 'actions.undrain-who', [text('actions.undrain-what', { n: 1 })])
-        : action('drain', 'actions.drain', 'actions.drain-who',
-          [text('actions.drain-until'), isMaster && text(group.successors?.length > 0 ? 'actions.drain-master' : 'actions.drain-stays')]));
+        : { route: 'drain', label: text('actions.drain'), question: () => drainQuestion(who, { ...targetOf(group), replica: id }) });
   }
 
-  forMachine({ name: machine, replicas, drained }) {
-    return this.#panel(`machine-${machine}`, drained < replicas && {
+  forMachine({ name: machine, replicas, drained, servers, drainedServers }) {
+    return this.#panel(`machine-${machine}`, drained + drainedServers < replicas + servers && {
       route: 'drain',
       label: text('actions.drain'),
-      question: async () => {
-        const { drain } = (await call('GET', `places?${new URLSearchParams({ machine })}`)).data.selected;
-        return {
-          title: text('actions.drain-who', { who: machine }), body: { machine }, danger: drain.staying > 0,
-          texts: [text('actions.drain-until'), drain.moving > 0 && text('actions.drain-moving', { n: count(drain.moving) }), ...stayWarnings(drain)],
-        };
-      },
-    }, drained > 0 && {
+      question: () => drainQuestion(machine, { machine }),
+    }, drained + drainedServers > 0 && {
       route: 'undrain',
       label: text('actions.undrain'),
-      question: () => ({ title: text('actions.undrain-who', { who: machine }), body: { machine }, texts: [text('actions.undrain-what', { n: count(drained) })] }),
+      question: () => ({
+        title: text('actions.undrain-who', { who: machine }), body: { machine },
+        texts: [drained > 0 && text('actions.undrain-what', { n: count(drained) }), drainedServers > 0 && text('actions.undrain-servers')],
+      }),
     });
   }
 

@@ -3,7 +3,7 @@ import { byId, element, update } from './dom.js';
 import { QUESTIONS, verdictOf } from './durability.js';
 import { count } from './format.js';
 import { text } from './language.js';
-import { obstaclesOf, said } from './translate.js';
+import { findingOf, obstaclesOf, said } from './translate.js';
 
 const NAMES = new Intl.Collator('en', { numeric: true });
 const COUNTS = { masters: 'machines.masters', replicas: 'machines.replicas', dead: 'machines.dead', drained: 'machines.drained' };
@@ -33,19 +33,28 @@ function answerOf(question, counts, groups, isLive) {
     more > 0 && text('places.more', { n: count(more) }));
 }
 
+function stopOf(place, { verdict, obstacles, warnings, more }) {
+  return element('div', { id: 'may-stop' },
+    element('h3', {}, text(verdict === 'yes' ? 'places.may-stop' : 'places.may-not-stop', place)),
+    obstacles.map((obstacle) => element('p', { class: 'bad' }, findingOf(obstacle))),
+    warnings.map((warning) => element('p', { class: 'soft' }, findingOf(warning))),
+    more > 0 && text('places.more', { n: count(more) }));
+}
+
 /** The effect of a failure stands directly below its place, so that it is in view on any screen. */
 function consequencesOf(place, selected, isLive) {
-  return element('tr', { id: 'if-lost', 'data-key': 'if-lost' }, element('td', { colspan: 8 },
+  return element('tr', { id: 'if-lost', 'data-key': 'if-lost' }, element('td', { colspan: 9 },
     element('h3', {}, text('places.if', place)),
     place.quorumLost && element('p', { class: 'bad' }, text('places.quorum')),
     Object.keys(QUESTIONS).map((question) => answerOf(question, place[question], selected[question], isLive)),
-    place.drained > 0 && selected.drain?.stay.map((one) => element('p', { class: 'warn' }, text('places.stays', { ...one, why: said('CONSOLE', one.why) })))));
+    isLive && selected.stop && stopOf(place, selected.stop),
+    selected.drain?.stay.map((one) => element('p', { class: 'warn' }, text('places.stays', { ...one, why: said('CONSOLE', one.why) })))));
 }
 
 function rowOf(kind, place, isChosen, { isLive }, actions) {
   const cell = (label, attributes, content) => element('td', { 'data-label': text(label), ...attributes }, content);
   const number = ([name, label]) => {
-    const n = name === 'dead' && !isLive ? null : place[name];
+    const n = name === 'dead' && !isLive ? null : place[name] + (name === 'drained' ? place.drainedServers : 0);
     return cell(label, { class: `number ${(n > 0 && COUNT_TONES[name]) || ''}`, 'data-count': name }, n === null ? '–' : count(n));
   };
   return element('tr', { class: kind, 'data-key': `${kind} ${place.name}` },
@@ -53,6 +62,7 @@ function rowOf(kind, place, isChosen, { isLive }, actions) {
       kind === 'zone' ? text('machines.zone', place) : place.name)),
     Object.entries(COUNTS).map(number),
     Object.entries(QUESTIONS).map(([question, label]) => cell(label, { class: 'answer' }, verdictOf(worstOf(place[question], isLive)))),
+    kind === 'machine' ? cell('machines.may-stop', { class: 'answer', 'data-stop': '' }, verdictOf(isLive ? place.mayStop : 'unknown')) : element('td'),
     element('td', { class: 'action' }, kind === 'machine' && actions.forMachine(place)));
 }
 

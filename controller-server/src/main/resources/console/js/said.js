@@ -164,6 +164,7 @@ export const SAID = {
     "NO_SUCCESSOR": "将没有可以接管的同步副本。",
     "SUCCESSOR_UNFIT": "只剩状态异常或未同步的副本可以接管。",
     "BELOW_MINIMUM": "剩余的同步副本将少于 minInSyncReplicas。",
+    "MINIMUM_MAY_RISE": "第三个副本一旦同步，minInSyncReplicas 就会升为 2。",
     "TOO_FEW_COPIES": "剩余的副本将少于 inSyncReplicas。",
     "NO_QUORUM": "Controller 将没有多数派。",
     "CONTROLLER_HOST_UNKNOWN": "无法根据地址判断哪些 Controller 运行在该机器上。",
@@ -298,8 +299,9 @@ export const SAID = {
   "ACTION": {
     "ELECT": "选主[（副本 {replica}）]",
     "SWITCHOVER": "计划内切换到副本 {replica}",
-    "DRAIN": "排空[副本 {replica}][机器 {machine}]",
-    "UNDRAIN": "取消排空[副本 {replica}][机器 {machine}]",
+    "DRAIN": "排空[副本 {replica}][机器 {machine}][ Controller {controller}]",
+    "DRAIN_WITH_DOWNTIME": "排空[副本 {replica}][机器 {machine}][ Controller {controller}]，并允许服务中断",
+    "UNDRAIN": "取消排空[副本 {replica}][机器 {machine}][ Controller {controller}]",
     "REMOVE": "删除[副本 {replicas}]",
     "PAUSE": "暂停自动选主",
     "RESUME": "恢复自动选主",
@@ -315,6 +317,19 @@ export const SAID = {
     "REPLACE_CONTROLLER": "用 {learner} 替换 Controller {id}",
     "TRANSFER_LEADERSHIP": "转移 Leader[ 到 {id}]",
     "SET_LOG_LEVEL": "把[ {logger} 的]日志级别设为 {level}"
+  },
+  "STOP": {
+    "QUORUM_LOST": "Controller 将失去多数派[（已排空：{drained}）][（已宕机：{down}）]",
+    "NO_NAME_SERVER": "NameServer {servers} 将全部不可用[（已排空：{drained}）][（已宕机：{down}）]",
+    "WRITES_STOP": "{group} 将无法写入：{causes}[（已排空：{drained}）][（已宕机：{down}）]",
+    "WRITES_IN_DOUBT": "{group} 可能无法写入：{causes}[（已排空：{drained}）][（已宕机：{down}）]",
+    "MESSAGES_AT_RISK": "{group} 可能丢失消息：{causes}[（已排空：{drained}）][（已宕机：{down}）]",
+    "LIVENESS_UNKNOWN": "Leader 尚未收到所有 Broker 的心跳，请稍后重试",
+    "CONTROLLER_PLACE_UNKNOWN": "无法从地址判断 Controller {servers} 是否在该机器上，按不在处理",
+    "NAME_SERVER_PLACE_UNKNOWN": "无法从地址判断 NameServer {servers} 是否在该机器上，按不在处理",
+    "NOT_RECORDED": "在所有 Controller 升级完成之前，其他排空操作不知道 {servers} 即将停止",
+    "MASTER_WITHOUT_AGENT": "{group} 的 Master 没有 Agent，需要用 --may-lose 手动切换",
+    "SETTINGS_UNKNOWN": "{group} 有未使用 Agent 的 Broker，其 minInSyncReplicas 未知"
   },
   "REFUSAL": {
     "BAD_REQUEST": "请求无效",
@@ -344,7 +359,7 @@ export const SAID = {
     "MASTER_ALIVE": "该组有存活的 Master；如需更换，请使用计划内切换",
     "IS_MASTER": "它已经是 Master",
     "LIVENESS_UNKNOWN": "副本的存活状态未知",
-    "MASTER_WITHOUT_AGENT": "它的 Master 没有 Agent，无法进行计划内切换",
+    "MAY_NOT_STOP": "没有排空：集群状态已变化，现在停机不安全。请重新打开对话框查看原因",
     "NO_SUCCESSOR": "其他机器上没有可以接管的副本",
     "SWITCHED_OVER": "副本 {replica} 已成为 Master，Epoch {epoch}",
     "ALREADY_MASTER": "副本 {replica} 已经是 Master",

@@ -243,10 +243,13 @@ export const TEXTS = {
   "machines.replicas": { "en": "Replicas", "zh": "副本" },
   "machines.dead": { "en": "Down", "zh": "失联" },
   "machines.drained": { "en": "Drained", "zh": "已排空" },
+  "machines.may-stop": { "en": "May stop", "zh": "可以停机" },
   "machines.action": { "en": "Action", "zh": "操作" },
   "machines.zone": { "en": "Zone {name}", "zh": "可用区 {name}" },
 
   "places.if": { "en": "If {name} fails", "zh": "如果 {name} 宕机" },
+  "places.may-stop": { "en": "{name} may stop once it is drained", "zh": "{name} 排空后可以停机" },
+  "places.may-not-stop": { "en": "{name} may not stop now", "zh": "{name} 现在不能停机" },
   "places.choose": {
     "en": "Each row says whether the affected groups would keep their messages, and keep accepting writes, if that machine or zone failed now. Select one for the reasons.",
     "zh": "每一行表示：如果该机器或可用区现在宕机，受影响的组能否保全消息、能否继续写入。选择一行可查看原因。"
@@ -419,10 +422,11 @@ export const TEXTS = {
   },
   "actions.drain": { "en": "Drain", "zh": "排空" },
   "actions.drain-who": { "en": "Drain {who}?", "zh": "排空 {who}？" },
-  "actions.drain-master": {
-    "en": "The group switches over to another replica. Writes pause briefly, and no message is lost.",
-    "zh": "该组会通过计划内切换改用其他副本：写入短暂停顿，不丢消息。"
+  "actions.drain-controller": {
+    "en": "The controller {ids} is drained too: it keeps voting, but transfers its leadership.",
+    "zh": "Controller {ids} 也会被排空：它继续投票，但会把 Leader 转移出去。"
   },
+  "actions.allow-downtime": { "en": "Allow downtime, and drain anyway", "zh": "允许服务中断，仍然排空" },
   "actions.drain-until": {
     "en": "A drained replica becomes master only if no other replica is eligible.",
     "zh": "在取消排空之前，只有其他副本都不能担任时它才会成为 Master。"
@@ -434,7 +438,7 @@ export const TEXTS = {
     "zh": "{n} 个已排空的副本可以重新成为 Master。此操作不会把 Master 切回来。"
   },
   "actions.not-current": { "en": "the page has no current data", "zh": "页面没有最新数据" },
-  "actions.drain-stays": { "en": "No switchover is possible now, so this replica stays the master.", "zh": "目前无法进行计划内切换，该副本仍是 Master。" },
+  "actions.undrain-servers": { "en": "Its controller and name server no longer count as stopped.", "zh": "其上的 Controller 和 NameServer 不再被视为已停止。" },
   "actions.drain-moving": {
     "en": "{n} {n:master/masters} will be switched over, one at a time: writes pause briefly, and no message is lost. The drain continues if you close this page.",
     "zh": "{n} 个 Master 会逐个进行计划内切换：写入短暂停顿，不丢消息。关闭本页面后仍会继续。"

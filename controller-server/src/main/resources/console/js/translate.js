@@ -33,3 +33,8 @@ export function said(family, { code, values, text }) {
 export const obstaclesOf = ({ obstacles, text }) => (isChinese() && obstacles.every((code) => isKnown('OBSTACLE', code))
   ? obstacles.map((code) => said('OBSTACLE', { code })).join('')
   : text);
+
+/** Returns an obstacle or a warning of a drain. */
+export const findingOf = ({ causes, values, ...finding }) => said('STOP', {
+  ...finding, values: { ...values, causes: obstaclesOf({ obstacles: causes, text: values.causes }) },
+});

@@ -380,7 +380,9 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     public ReplicaDescription describe() {
         StoreCondition condition = storeCondition();
         AgentStatus.Builder status = constants.toBuilder()
-                .setDurability(durability.get().toBuilder().putAllClientSettings(clientSettings.get()))
+                .setDurability(durability.get().toBuilder()
+                        .putAllClientSettings(clientSettings.get())
+                        .addAllNameServers(monitor.nameServers()))
                 .setStoreRejection(condition.rejection().orElse(""))
                 .setDiskNearlyFull(condition.diskNearlyFull())
                 .setCutOff(replication.cutOff().orElse(""))

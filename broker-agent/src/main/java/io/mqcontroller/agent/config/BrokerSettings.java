@@ -251,6 +251,7 @@ public record BrokerSettings(
                 .setAllAck(store.wantsAllInSync())
                 .setSyncFlush(store.getFlushDiskType() == FlushDiskType.SYNC_FLUSH)
                 .setMinInSyncReplicas(Math.max(0, store.getMinInSyncReplicas()))
+                .setMinimumFollowsGroup(!store.isMinimumWritten() && store.wantsAllInSync())
                 .setInSyncReplicas(Math.max(0, store.getInSyncReplicas()))
                 .setCleanForcibly(store.isCleanFileForciblyEnable())
                 .setFileReservedHours(Math.max(0, store.configuredRetentionHours()))

@@ -21,6 +21,7 @@ import io.mqcontroller.proto.controller.ReplicaHealth;
 import io.mqcontroller.proto.controller.ReplicationTls;
 import io.mqcontroller.proto.controller.SendCounts;
 import io.mqcontroller.shared.broker.Measurements;
+import io.mqcontroller.shared.net.Addresses;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +61,7 @@ public final class HealthMonitor {
     private long samples;
     private ConnectedClients clients;
     private Set<String> logged = Set.of();
+    private volatile List<String> usedNameServers = List.of();
     private volatile Optional<ReplicaHealth> report = Optional.empty();
 
     public HealthMonitor(
@@ -103,6 +105,11 @@ public final class HealthMonitor {
 
     public void close() {
         jobs.end();
+    }
+
+    /** The addresses of the broker's name servers at the last sample. */
+    public List<String> nameServers() {
+        return usedNameServers;
     }
 
     public Optional<ReplicaHealth> report() {
@@ -163,6 +170,7 @@ public final class HealthMonitor {
         long logEnd = store.getMaxPhyOffset();
         syncs.observe(logEnd, store.isSyncDiskFlush() ? store.getFlushedWhere() : logEnd, nowMs);
         List<String> configured = addresses.nameServers();
+        usedNameServers = configured.stream().filter(Addresses::isValid).toList();
         List<FailedAddress> ofNameServers = nameServers.failures(configured, status.roleEpoch());
         List<FailedAddress> failures = Stream.of(
                         ownFailures(status), replicas.failures(peers(), setEpoch), ofNameServers)

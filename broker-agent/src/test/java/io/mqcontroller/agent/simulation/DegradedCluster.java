@@ -4,9 +4,9 @@ import io.mqcontroller.agent.core.AckRule;
 import io.mqcontroller.agent.core.LeaseMode;
 import io.mqcontroller.agent.simulation.invariant.Broker;
 import io.mqcontroller.agent.simulation.invariant.Invariant;
-import io.mqcontroller.controller.api.ControllerService.Drain;
 import io.mqcontroller.controller.api.ControllerService.GroupQuery;
 import io.mqcontroller.controller.api.ControllerService.PauseElections;
+import io.mqcontroller.controller.api.Drain;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
@@ -131,7 +131,11 @@ final class DegradedCluster {
             case 8 ->
                 fault("drain " + broker.name, () -> {
                     Optional<BrokerId> id = Optional.of(new BrokerId(broker.brokerId()));
-                    var _ = awaitLeader().service().drain(new Drain(Optional.of(group), id, "", true));
+                    var _ = awaitLeader()
+                            .service()
+                            .drain(new Drain(
+                                    new Drain.OneReplica(group, id.orElseThrow()),
+                                    Drain.Action.BEGIN_ALLOWING_DOWNTIME));
                 });
             default -> fault("unfit " + broker.name, () -> broker.suffers("its tables are behind"));
         }

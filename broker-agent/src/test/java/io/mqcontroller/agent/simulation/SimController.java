@@ -335,6 +335,12 @@ final class SimController extends SimProcess
     }
 
     @Override
+    public void transferLeadership(NodeId to) {
+        simulation.note(name, "is drained, and transfers leadership to " + to.value());
+        forRaft.add(new Event.TransferLeadership(Optional.of(to)));
+    }
+
+    @Override
     public int commonFormat() {
         // Brokers with their own minimum ignore its record, which would only shift the random delays of recorded seeds.
         return simulation.plan().minimumFollowsTheGroup() && simulation.mutant().recordsGroupMinimum()

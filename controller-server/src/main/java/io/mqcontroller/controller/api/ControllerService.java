@@ -13,13 +13,13 @@ import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.Observed;
 import io.mqcontroller.controller.state.Origin;
 import io.mqcontroller.controller.state.Refusal;
-import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.controller.state.SettingsScope;
 import io.mqcontroller.controller.state.Unfitness;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.BrokerSettingsChangeReply;
 import io.mqcontroller.proto.controller.BrokerSettingsReply;
 import io.mqcontroller.proto.controller.CentralSettingsReply;
+import io.mqcontroller.proto.controller.DrainReply;
 import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.StartingBroker;
@@ -94,11 +94,15 @@ public interface ControllerService {
      */
     CompletionStage<Reply<Elected>> switchOver(SwitchOver request);
 
+    /** Begins, forecasts or ends a drain. A drain that the rule rejects is {@link Reply.Done} too, and its reply says why. */
+    CompletionStage<Reply<DrainReply>> drain(Drain request);
+
     /**
-     * Begins or ends the drain of a replica, or of all replicas on a machine: a drained replica is master only where no
-     * other can be.
+     * Returns the inputs of the list of machines. Like the view in them, they are not linearizable.
+     *
+     * @param fresh whether to wait for a view that was read after this request, which costs the loop a pass over all groups
      */
-    CompletionStage<Reply<Drained>> drain(Drain request);
+    CompletionStage<Reply<ClusterSurvey>> survey(boolean fresh);
 
     /**
      * Orders slaves with an agent to compare their logs with their master's now. Answered with the orders, not with
@@ -308,30 +312,6 @@ public interface ControllerService {
         public static SwitchOver byDefault(GroupKey group, BrokerId to) {
             GroupRef ref = new GroupRef(Optional.of(group.cluster()), group.brokerName(), new ConnectionId(0));
             return new SwitchOver(ref, to, DEFAULT_LIMIT_MS, DEFAULT_MAX_LAG_BYTES, false);
-        }
-    }
-
-    /**
-     * @param group names one replica, together with {@code id}
-     * @param machine the host part of addresses; all replicas there. Empty: not asked for by machine
-     * @param drained false: the drain is over
-     */
-    record Drain(Optional<GroupKey> group, Optional<BrokerId> id, String machine, boolean drained) {
-        /** Whether the request names this replica. */
-        public boolean means(GroupKey key, Replica replica) {
-            if (machine.isEmpty()) {
-                return group.filter(key::equals).isPresent()
-                        && id.filter(replica.id()::equals).isPresent();
-            }
-            return replica.host().equalsIgnoreCase(machine);
-        }
-
-        /** The replicas that the request names, in words. */
-        public String describe() {
-            return machine.isEmpty()
-                    ? "replica " + id.map(BrokerId::toString).orElse("") + " of "
-                            + group.map(GroupKey::toString).orElse("")
-                    : "on machine " + machine;
         }
     }
 

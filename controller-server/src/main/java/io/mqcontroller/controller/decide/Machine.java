@@ -45,6 +45,14 @@ public record Machine(List<String> hosts, List<String> sources) {
         return new Machine(Stream.concat(hosts.stream(), same.hosts.stream()).toList(), sources);
     }
 
+    Machine withoutLoopback() {
+        return new Machine(hosts.stream().filter(host -> !isLoopback(host)).toList(), sources);
+    }
+
+    boolean has(String host) {
+        return hosts.contains(normalized(host));
+    }
+
     public Verdict isSameAs(Machine other) {
         if (!Collections.disjoint(hosts, other.hosts)) {
             return Verdict.YES;
@@ -60,7 +68,11 @@ public record Machine(List<String> hosts, List<String> sources) {
     }
 
     private static boolean isRoutable(String host) {
-        return !isName(host) && !isUnspecified(host) && !host.startsWith("127.") && !host.equals("0:0:0:0:0:0:0:1");
+        return !isName(host) && !isUnspecified(host) && !isLoopback(host);
+    }
+
+    private static boolean isLoopback(String host) {
+        return host.startsWith("127.") || host.equals("0:0:0:0:0:0:0:1") || host.equals("localhost");
     }
 
     private static boolean isUnspecified(String host) {

@@ -20,6 +20,8 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record Quorum(List<Voter> voters, SortedMap<String, String> zones) {
+    public static final Quorum NONE = new Quorum(List.of(), new TreeMap<>());
+
     public Quorum {
         voters = List.copyOf(voters);
         zones = Collections.unmodifiableSortedMap(new TreeMap<>(zones));
@@ -72,13 +74,17 @@ public record Quorum(List<Voter> voters, SortedMap<String, String> zones) {
         return hit(_ -> Verdict.YES);
     }
 
-    /** A voter on the machine contributes its addresses, which may prove that the other voters are elsewhere. */
     public Hit on(Machine machine) {
-        Machine located = voters.stream()
+        Machine located = locate(machine);
+        return hit(voter -> voter.machine().isSameAs(located));
+    }
+
+    /** A voter on the machine contributes its addresses, which may prove that the other voters are elsewhere. */
+    Machine locate(Machine machine) {
+        return voters.stream()
                 .map(Voter::machine)
                 .filter(known -> known.isSameAs(machine) == Verdict.YES)
                 .reduce(machine, Machine::withHostsOf);
-        return hit(voter -> voter.machine().isSameAs(located));
     }
 
     public Hit onMachineOf(Voter lost) {

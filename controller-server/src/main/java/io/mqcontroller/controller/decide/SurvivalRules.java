@@ -104,7 +104,7 @@ public final class SurvivalRules {
         return unreplicatedFeatures;
     }
 
-    private Outlook messages(Outage outage) {
+    Outlook messages(Outage outage) {
         if (!live.isMasterAlive(group)) {
             return Outlook.of(Obstacle.NO_MASTER);
         }
@@ -171,6 +171,12 @@ public final class SurvivalRules {
         }
         Outlook alone = withoutControllers(setShrinks);
         return found.and(alone.isYes() || majority.verdict() == Verdict.NO ? alone : majority);
+    }
+
+    /** Whether a group that accepts writes would do so without these replicas, if the controllers keep their majority. */
+    Outlook writesWithMajority(List<BrokerId> gone) {
+        List<Member> left = members(member -> !gone.contains(member.id()));
+        return gone.contains(master()) ? election(left, gone) : copiesFor(master(), left, gone);
     }
 
     /** Whether the replicas that are left get a master that accepts writes. */

@@ -1,5 +1,6 @@
 package io.mqcontroller.controller.history;
 
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -8,8 +9,12 @@ import java.util.regex.Pattern;
 public enum OperatorAction {
     ELECT("elect {replica}", "elect the best replica"),
     SWITCHOVER("switch over to {replica}"),
-    DRAIN("drain replica {replica}", "drain machine {machine}"),
-    UNDRAIN("undrain replica {replica}", "undrain machine {machine}"),
+    DRAIN("drain replica {replica}", "drain machine {machine}", "drain controller {controller}"),
+    DRAIN_WITH_DOWNTIME(
+            "drain replica {replica}, allowing downtime",
+            "drain machine {machine}, allowing downtime",
+            "drain controller {controller}, allowing downtime"),
+    UNDRAIN("undrain replica {replica}", "undrain machine {machine}", "undrain controller {controller}"),
     REMOVE("remove replicas [{replicas}]", "remove the whole group"),
     PAUSE("pause elections"),
     RESUME("resume elections"),
@@ -28,24 +33,23 @@ public enum OperatorAction {
 
     private static final Pattern VALUE = Pattern.compile("\\{(\\w+)}");
 
-    private final String template;
-    private final String otherwise;
+    @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
+    private final List<String> templates;
 
-    OperatorAction(String template) {
-        this(template, template);
-    }
-
-    /** @param otherwise the template if a value of the first is empty */
-    OperatorAction(String template, String otherwise) {
-        this.template = template;
-        this.otherwise = otherwise;
+    /** @param templates the first one that has all its values is used, or else the last */
+    OperatorAction(String... templates) {
+        this.templates = List.of(templates);
     }
 
     String text(Map<String, String> values) {
-        boolean complete = VALUE.matcher(template)
-                .results()
-                .noneMatch(name -> values.getOrDefault(name.group(1), "").isEmpty());
-        return VALUE.matcher(complete ? template : otherwise)
+        String chosen = templates.stream()
+                .filter(template -> VALUE.matcher(template)
+                        .results()
+                        .noneMatch(
+                                name -> values.getOrDefault(name.group(1), "").isEmpty()))
+                .findFirst()
+                .orElse(templates.getLast());
+        return VALUE.matcher(chosen)
                 .replaceAll(name -> Matcher.quoteReplacement(values.getOrDefault(name.group(1), "")));
     }
 }

@@ -3,13 +3,14 @@ package io.mqcontroller.controller.history;
 import static io.mqcontroller.shared.log.Quoted.quoted;
 
 import io.mqcontroller.controller.api.ControllerService;
-import io.mqcontroller.controller.api.Drained;
+import io.mqcontroller.controller.api.Drain;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.SettingsScope;
 import io.mqcontroller.proto.controller.BrokerSettingsChangeReply;
+import io.mqcontroller.proto.controller.DrainReply;
 import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.EventKind;
 import io.mqcontroller.raft.core.NodeId;
@@ -73,16 +74,23 @@ public final class OperatorActions {
         return Map.of("replica", replica.map(BrokerId::toString).orElse(""));
     }
 
-    /** Begins or ends a drain of replicas. */
-    public CompletionStage<Reply<Drained>> drain(ControllerService.Drain wanted, String by) {
+    /** Begins or ends a drain. */
+    public CompletionStage<Reply<DrainReply>> drain(Drain wanted, String by) {
         return whenDone(service.askedBy(by).drain(wanted), done -> {
-            if (done.changed()) {
-                boolean ofReplica = wanted.machine().isEmpty();
-                asked(
-                        wanted.drained() ? OperatorAction.DRAIN : OperatorAction.UNDRAIN,
-                        ofReplica ? valuesOf(wanted.id()) : Map.of("machine", wanted.machine()),
-                        wanted.group().filter(_ -> ofReplica),
-                        by);
+            if (!done.getChanged()) {
+                return;
+            }
+            OperatorAction action = wanted.action() == Drain.Action.END
+                    ? OperatorAction.UNDRAIN
+                    : done.getStop().getObstaclesCount() > 0
+                            ? OperatorAction.DRAIN_WITH_DOWNTIME
+                            : OperatorAction.DRAIN;
+            switch (wanted.target()) {
+                case Drain.OneReplica(GroupKey group, BrokerId id) ->
+                    asked(action, valuesOf(Optional.of(id)), Optional.of(group), by);
+                case Drain.WholeMachine(String host) -> asked(action, Map.of("machine", host), Optional.empty(), by);
+                case Drain.BrokersOn(String host) -> asked(action, Map.of("machine", host), Optional.empty(), by);
+                case Drain.OneController(String id) -> asked(action, Map.of("controller", id), Optional.empty(), by);
             }
         });
     }

@@ -110,6 +110,11 @@ public final class RecordEvents {
             case MetadataRecord.GroupRemoved removed ->
                 event(EventCause.GROUP_REMOVED.event(EventKind.GROUP_REMOVED), removed.group(), Roles.NONE);
             case MetadataRecord.ReplicaDrained drained -> drain(drained);
+            case MetadataRecord.ServerDrained change
+            when change.server().isController() ->
+                EventCause.OPERATOR
+                        .event(change.drained() ? EventKind.CONTROLLER_DRAINED : EventKind.CONTROLLER_UNDRAINED)
+                        .setController(change.server().name());
             case MetadataRecord.LifecycleChanged change
             when effect.before().lifecycleOf(change.group()).phase()
                     != change.lifecycle().phase() ->

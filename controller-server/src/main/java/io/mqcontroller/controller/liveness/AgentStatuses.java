@@ -4,6 +4,7 @@ import io.mqcontroller.controller.api.AgentRole;
 import io.mqcontroller.controller.api.ControllerService.AgentHeartbeat;
 import io.mqcontroller.controller.decide.AgentFacts;
 import io.mqcontroller.controller.decide.GroupHealth;
+import io.mqcontroller.controller.decide.NameServers;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Unfitness;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 
 /** Table of the newest status of each agent. Soft state of the leader. */
 public final class AgentStatuses {
@@ -277,6 +279,13 @@ public final class AgentStatuses {
     public long registeredMs(ReplicaKey key) {
         Said said = agents.get(key);
         return said == null ? 0 : said.registeredMs;
+    }
+
+    /** Visits every agent's status. */
+    public NameServers nameServers(BooleanSupplier hasLiveAgent) {
+        NameServerCensus census = new NameServerCensus();
+        agents.values().forEach(said -> census.add(said.status));
+        return census.result(agents.isEmpty() && hasLiveAgent.getAsBoolean());
     }
 
     /** Forgets a replica that was removed. */

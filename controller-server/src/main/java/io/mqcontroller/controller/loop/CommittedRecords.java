@@ -172,6 +172,11 @@ final class CommittedRecords {
                         .addKeyValue("broker", drained.id())
                         .addKeyValue("drained", drained.drained())
                         .log("event=replica_drained");
+            case MetadataRecord.ServerDrained drained ->
+                LOG.atInfo()
+                        .addKeyValue("server", quoted(drained.server().toString()))
+                        .addKeyValue("drained", drained.drained())
+                        .log("event=server_drained");
             case MetadataRecord.WeakestAckRuleChanged changed ->
                 LOG.atInfo()
                         .addKeyValue("group", changed.group())
@@ -231,6 +236,7 @@ final class CommittedRecords {
                 elections.mayBeNeeded(removed.group());
             }
             case MetadataRecord.ReplicaDrained drained -> drains.onChanged(drained.group());
+            case MetadataRecord.ServerDrained _ -> drains.onServerChanged();
             case MetadataRecord.GroupRemoved removed -> forgetGroup(removed.group());
             default -> {}
         }

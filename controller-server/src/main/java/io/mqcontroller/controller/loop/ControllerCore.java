@@ -26,6 +26,7 @@ import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.mastership.Admissions;
 import io.mqcontroller.controller.mastership.ControllerSettings;
 import io.mqcontroller.controller.mastership.DamagedMasters;
+import io.mqcontroller.controller.mastership.DrainRequests;
 import io.mqcontroller.controller.mastership.Drains;
 import io.mqcontroller.controller.mastership.ElectionPauses;
 import io.mqcontroller.controller.mastership.ElectionRequests;
@@ -35,6 +36,7 @@ import io.mqcontroller.controller.mastership.FlappingBrake;
 import io.mqcontroller.controller.mastership.GroupAssessor;
 import io.mqcontroller.controller.mastership.GroupMinimums;
 import io.mqcontroller.controller.mastership.IdentityConflicts;
+import io.mqcontroller.controller.mastership.LeaderDrain;
 import io.mqcontroller.controller.mastership.LeaderTask;
 import io.mqcontroller.controller.mastership.LeaseLength;
 import io.mqcontroller.controller.mastership.LeaseSettings;
@@ -173,7 +175,7 @@ public final class ControllerCore {
                 clock, log, liveness, agents, lags, elections, switchOvers, identities, assessor, this::quorum);
         GroupStatusBuilder statuses = new GroupStatusBuilder(clock, assessor);
         view = new ViewRefresh(clock, log, liveness, agents, brake, reader, statuses);
-        drains = new Drains(clock, log, switchOvers, assessor, observer);
+        drains = new Drains(clock, log, switchOvers, assessor, new LeaderDrain(clock, consensus, log));
         logs = new LogContradictions(log, liveness);
         SyncStateSets syncStateSets =
                 new SyncStateSets(clock, log, liveness, elections, logs, marks, observations, observer);
@@ -208,7 +210,8 @@ public final class ControllerCore {
                 leases,
                 switchOvers,
                 assessor,
-                drains,
+                new DrainRequests(clock, consensus, log, liveness, agents, assessor, drains, this::quorum, observer),
+                view,
                 syncStateSets,
                 new AgentHeartbeats(
                         clock,

@@ -2,9 +2,10 @@ package io.mqcontroller.controller.loop;
 
 import io.mqcontroller.controller.api.AssessedView;
 import io.mqcontroller.controller.api.AuthoredAnswer;
+import io.mqcontroller.controller.api.ClusterSurvey;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerService;
-import io.mqcontroller.controller.api.Drained;
+import io.mqcontroller.controller.api.Drain;
 import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.api.LeaseAnswer;
 import io.mqcontroller.controller.api.LogOrder;
@@ -21,6 +22,7 @@ import io.mqcontroller.controller.state.SettingsScope;
 import io.mqcontroller.proto.controller.BrokerSettingsChangeReply;
 import io.mqcontroller.proto.controller.BrokerSettingsReply;
 import io.mqcontroller.proto.controller.CentralSettingsReply;
+import io.mqcontroller.proto.controller.DrainReply;
 import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.GroupsReply;
 import java.util.List;
@@ -136,8 +138,13 @@ public final class LoopService implements ControllerService {
     }
 
     @Override
-    public CompletionStage<Reply<Drained>> drain(Drain request) {
+    public CompletionStage<Reply<DrainReply>> drain(Drain request) {
         return ask(RequestHandler::drain, request);
+    }
+
+    @Override
+    public CompletionStage<Reply<ClusterSurvey>> survey(boolean fresh) {
+        return ask(RequestHandler::survey, fresh);
     }
 
     @Override

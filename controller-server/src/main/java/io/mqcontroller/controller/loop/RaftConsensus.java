@@ -3,6 +3,7 @@ package io.mqcontroller.controller.loop;
 import io.mqcontroller.controller.decide.Quorum;
 import io.mqcontroller.controller.replication.Consensus;
 import io.mqcontroller.raft.core.Bytes;
+import io.mqcontroller.raft.core.Configuration;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.core.RaftStatus;
 import io.mqcontroller.raft.node.RaftNode;
@@ -49,6 +50,20 @@ final class RaftConsensus implements Consensus {
         return available.isEmpty()
                 ? List.of()
                 : Consensus.votersOf(node.status().configuration(), available, node::hostsOf);
+    }
+
+    @Override
+    public List<Quorum.Voter> learners() {
+        List<NodeId> available = node.availableMembers();
+        Configuration members = node.status().configuration();
+        return available.isEmpty()
+                ? List.of()
+                : Consensus.describe(members, id -> !members.isVoter(id), available, node::hostsOf);
+    }
+
+    @Override
+    public void transferLeadership(NodeId to) {
+        var _ = node.transferLeadership(Optional.of(to));
     }
 
     @Override

@@ -3,12 +3,13 @@ package io.mqcontroller.controller.loop;
 import static io.mqcontroller.shared.log.Quoted.quoted;
 
 import io.mqcontroller.controller.api.AssessedView;
+import io.mqcontroller.controller.api.ClusterSurvey;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerObserver;
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.ControllerService.Elected;
 import io.mqcontroller.controller.api.ControllerService.Register;
-import io.mqcontroller.controller.api.Drained;
+import io.mqcontroller.controller.api.Drain;
 import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.api.LeaseAnswer;
 import io.mqcontroller.controller.api.LogOrder;
@@ -25,7 +26,7 @@ import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.mastership.Admissions;
-import io.mqcontroller.controller.mastership.Drains;
+import io.mqcontroller.controller.mastership.DrainRequests;
 import io.mqcontroller.controller.mastership.ElectionPauses;
 import io.mqcontroller.controller.mastership.ElectionRequests;
 import io.mqcontroller.controller.mastership.Elections;
@@ -52,10 +53,12 @@ import io.mqcontroller.controller.state.Origin;
 import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.controller.state.SettingsScope;
 import io.mqcontroller.controller.status.GroupDetails;
+import io.mqcontroller.controller.status.ViewRefresh;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.BrokerSettingsChangeReply;
 import io.mqcontroller.proto.controller.BrokerSettingsReply;
 import io.mqcontroller.proto.controller.CentralSettingsReply;
+import io.mqcontroller.proto.controller.DrainReply;
 import io.mqcontroller.proto.controller.GroupsReply;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,7 +89,8 @@ final class RequestHandler {
     private final MasterLeases leases;
     private final SwitchOvers switchOvers;
     private final GroupAssessor assessor;
-    private final Drains drains;
+    private final DrainRequests drains;
+    private final ViewRefresh view;
     private final SyncStateSets syncStateSets;
     private final AgentHeartbeats agentHeartbeats;
     private final EndedBrokers endedBrokers;
@@ -110,7 +114,8 @@ final class RequestHandler {
             MasterLeases leases,
             SwitchOvers switchOvers,
             GroupAssessor assessor,
-            Drains drains,
+            DrainRequests drains,
+            ViewRefresh view,
             SyncStateSets syncStateSets,
             AgentHeartbeats agentHeartbeats,
             EndedBrokers endedBrokers,
@@ -132,6 +137,7 @@ final class RequestHandler {
         this.switchOvers = switchOvers;
         this.assessor = assessor;
         this.drains = drains;
+        this.view = view;
         this.syncStateSets = syncStateSets;
         this.agentHeartbeats = agentHeartbeats;
         this.endedBrokers = endedBrokers;
@@ -337,8 +343,21 @@ final class RequestHandler {
         }
     }
 
-    void drain(ControllerService.Drain request, Consumer<Reply<Drained>> answer) {
+    void drain(Drain request, Consumer<Reply<DrainReply>> answer) {
         drains.request(request, answer);
+    }
+
+    void survey(boolean fresh, Consumer<Reply<ClusterSurvey>> answer) {
+        Runnable respond = () -> answer.accept(
+                log.isLeading()
+                        ? new Reply.Done<>(new ClusterSurvey(view.view(), drains.servers()))
+                        : new Reply.NotLeader<>(log.leader()));
+        if (!fresh) {
+            respond.run();
+        } else if (!view.afterNextPass(respond)) {
+            answer.accept(new Reply.Refused<>(
+                    Refusal.OVERLOADED, "too many requests wait for the list of machines; try again"));
+        }
     }
 
     void pauseElections(ControllerService.PauseElections request, Consumer<Reply<ControllerService.Paused>> answer) {

@@ -1,12 +1,7 @@
 package io.mqcontroller.controller.mastership;
 
-import static io.mqcontroller.shared.log.Quoted.quoted;
-
-import io.mqcontroller.controller.api.ControllerObserver;
 import io.mqcontroller.controller.api.ControllerService;
-import io.mqcontroller.controller.api.ControllerService.Drain;
 import io.mqcontroller.controller.api.ControllerService.SwitchOver;
-import io.mqcontroller.controller.api.Drained;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.liveness.LoopClock;
@@ -14,52 +9,43 @@ import io.mqcontroller.controller.replication.DecisionLog;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupKey;
-import io.mqcontroller.controller.state.MetadataRecord;
-import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.controller.state.Replica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Predicate;
 
 /**
- * Switches over from drained masters, one after the other: a drained replica is master only where no other can be. Only
- * the flag is replicated, so each new leader goes on until no drained replica is master that could be replaced.
+ * Carries out drains: it transfers the leadership of a drained controller, and switches over from drained masters, one after the other.
+ * Only the flags are replicated, so each new leader continues until nothing that is drained has a role that another could take.
  */
 public final class Drains implements LeaderTask {
-    private static final Logger LOG = LoggerFactory.getLogger(Drains.class);
     private static final long LOOK_MS = 500;
+
+    /** With the default timeouts, Raft has given up a transfer by then. */
+    private static final long TRANSFER_MS = 2_000;
 
     private final LoopClock clock;
     private final DecisionLog log;
     private final SwitchOvers switchOvers;
     private final GroupAssessor assessor;
-    private final ControllerObserver observer;
+    private final LeaderDrain leader;
 
-    /**
-     * Groups with drained replicas, and what keeps their masters from being replaced; an empty text if no reason is
-     * known.
-     */
-    private final SortedMap<GroupKey, String> hindrances = new TreeMap<>();
+    /** The groups with drained replicas, each with its {@link #lastFailure}. */
+    private final SortedMap<GroupKey, String> failures = new TreeMap<>();
 
     private GroupKey lastTried = new GroupKey("", "");
     private long dueMs = Long.MIN_VALUE;
 
     public Drains(
-            LoopClock clock,
-            DecisionLog log,
-            SwitchOvers switchOvers,
-            GroupAssessor assessor,
-            ControllerObserver observer) {
+            LoopClock clock, DecisionLog log, SwitchOvers switchOvers, GroupAssessor assessor, LeaderDrain leader) {
         this.clock = clock;
         this.log = log;
         this.switchOvers = switchOvers;
         this.assessor = assessor;
-        this.observer = observer;
+        this.leader = leader;
     }
 
     @Override
@@ -69,13 +55,14 @@ public final class Drains implements LeaderTask {
 
     @Override
     public void onLeading(long term) {
-        hindrances.clear();
+        leader.onLeading();
+        failures.clear();
         log.committed().metadata().groups().forEach((key, group) -> noteGroup(group));
     }
 
     @Override
     public void onFollowing() {
-        hindrances.clear();
+        failures.clear();
     }
 
     /** Notes that the begin or end of a drain in this group is committed. */
@@ -86,74 +73,67 @@ public final class Drains implements LeaderTask {
 
     private void noteGroup(BrokerGroup group) {
         if (group.replicas().values().stream().anyMatch(Replica::drained)) {
-            hindrances.putIfAbsent(group.key(), "");
+            failures.putIfAbsent(group.key(), "");
         } else {
-            hindrances.remove(group.key());
+            failures.remove(group.key());
         }
     }
 
-    /** Records the begin or end of a drain. The same request again changes nothing, and returns the progress. */
-    public void request(Drain request, Consumer<Reply<Drained>> answer) {
-        List<MetadataRecord> records = new ArrayList<>();
-        long atWallMs = request.drained() ? clock.wallMs() : 0;
-        List<Drained.One> meant = new ArrayList<>();
-        log.speculative().groups().forEach((key, group) -> {
-            for (Replica replica : group.replicas().values()) {
-                if (request.means(key, replica)) {
-                    meant.add(new Drained.One(
-                            key,
-                            replica.id(),
-                            replica.address(),
-                            request.drained(),
-                            group.isMaster(replica.id()) || switchOvers.isLeaving(key, replica.id()),
-                            group.isMaster(replica.id()) ? hindrances.getOrDefault(key, "") : ""));
-                    if (replica.drained() != request.drained()) {
-                        records.add(new MetadataRecord.ReplicaDrained(key, replica.id(), request.drained(), atWallMs));
-                    }
-                }
-            }
-        });
-        if (meant.isEmpty()) {
-            observer.onRefused("drain", Refusal.UNKNOWN_REPLICA);
-            log.confirm(
-                    answer,
-                    new Reply.Refused<>(Refusal.UNKNOWN_REPLICA, "no registered replica is " + request.describe()));
-        } else if (records.isEmpty()) {
-            log.confirm(answer, new Reply.Done<>(new Drained(meant, false)));
-        } else {
-            LOG.atInfo()
-                    .addKeyValue("drained", request.drained())
-                    .addKeyValue("replicas", quoted(request.describe()))
-                    .log("event=drain_asked");
-            log.append(records, answer, new Reply.Done<>(new Drained(meant, true)));
-        }
+    /** Notes that the begin or end of a server's drain is committed. */
+    public void onServerChanged() {
+        leader.onChanged();
+        dueMs = clock.nowMs();
+    }
+
+    LeaderDrain leader() {
+        return leader;
+    }
+
+    /** Whether the replica is master, or may still get the role back because its successor does not accept writes yet. */
+    boolean isMaster(BrokerGroup group, BrokerId id) {
+        return group.isMaster(id) || switchOvers.isLeaving(group.key(), id);
+    }
+
+    /** Why the last switchover from the group's drained master has failed, or "". */
+    String lastFailure(GroupKey group) {
+        return failures.getOrDefault(group, "");
+    }
+
+    private boolean hasWork() {
+        return !failures.isEmpty() || leader.hasDrains();
     }
 
     @Override
     public long dueMs() {
-        return hindrances.isEmpty() ? Long.MAX_VALUE : dueMs;
+        return hasWork() ? dueMs : Long.MAX_VALUE;
     }
 
-    /** Orders the next switch-over that is due, unless one is under way. */
+    /** Begins the next transfer or switchover, unless a switchover is under way. */
     @Override
     public void advance() {
-        if (hindrances.isEmpty() || clock.nowMs() < dueMs) {
+        if (!hasWork() || clock.nowMs() < dueMs) {
             return;
         }
         dueMs = clock.nowMs() + LOOK_MS;
+        leader.forgetRemovedMembers();
         if (!switchOvers.isIdle()) {
             return;
         }
-        List<GroupKey> inTurn = new ArrayList<>(hindrances.tailMap(lastTried).keySet());
+        // A change of the leader would interrupt a switchover, so the two never overlap.
+        if (leader.maybeTransfer()) {
+            dueMs = clock.nowMs() + TRANSFER_MS;
+            return;
+        }
+        List<GroupKey> inTurn = new ArrayList<>(failures.tailMap(lastTried).keySet());
         inTurn.remove(lastTried);
-        inTurn.addAll(hindrances.headMap(lastTried).keySet());
-        if (hindrances.containsKey(lastTried)) {
+        inTurn.addAll(failures.headMap(lastTried).keySet());
+        if (failures.containsKey(lastTried)) {
             inTurn.add(lastTried);
         }
         for (GroupKey key : inTurn) {
             Optional<BrokerGroup> group = log.group(key);
             if (group.isEmpty()) {
-                hindrances.remove(key);
+                failures.remove(key);
             } else if (group.get().masterReplica().map(Replica::drained).orElse(false) && begin(group.get())) {
                 lastTried = key;
                 return;
@@ -165,29 +145,29 @@ public final class Drains implements LeaderTask {
         GroupAssessment assessment = assessor.assess(group);
         Optional<BrokerId> heir =
                 assessment.successors(GroupAssessment.Options.DEFAULT).stream().findFirst();
+        failures.put(group.key(), "");
         if (heir.isEmpty()) {
-            hindrances.put(group.key(), hindranceOf(assessment));
             return false;
         }
-        hindrances.put(group.key(), "");
         switchOvers.order(group, SwitchOver.byDefault(group.key(), heir.get()), reply -> {
             if (reply instanceof Reply.Refused<ControllerService.Elected> refused) {
-                hindrances.replace(group.key(), refused.message());
+                failures.replace(group.key(), refused.message());
             }
         });
         return true;
     }
 
-    private static String hindranceOf(GroupAssessment assessment) {
+    /** @param stays whether a replica is outside the drain */
+    static String whyNoSuccessor(GroupAssessment assessment, Predicate<BrokerId> stays) {
         if (!assessment.masterHandsOver()) {
             return "NEEDS_AGENT: the master has no agent, so a switchover may lose messages; switch over"
                     + " manually with --may-lose";
         }
         BrokerGroup group = assessment.group();
         List<String> reasons = group.replicas().keySet().stream()
-                .filter(id -> !group.isMaster(id))
+                .filter(stays)
                 .flatMap(id -> assessment.whyNoSwitchover(id, GroupAssessment.Options.DEFAULT).stream())
                 .toList();
-        return reasons.isEmpty() ? "NO_OTHER: the group has no other replica" : String.join("; ", reasons);
+        return reasons.isEmpty() ? "NO_OTHER: the group has no replica outside this drain" : String.join("; ", reasons);
     }
 }

@@ -9,6 +9,7 @@ import io.mqcontroller.raft.core.RaftStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Raft as the controller uses it. Results come back as events of the loop ({@code ControllerEvent}), in Raft's order;
@@ -20,6 +21,11 @@ public interface Consensus {
     /** The voting members as their leader sees them; empty on a member that does not lead. Any thread. */
     List<Quorum.Voter> voters();
 
+    /** The members that do not vote, likewise. */
+    default List<Quorum.Voter> learners() {
+        return List.of();
+    }
+
     /**
      * Describes the voters of a configuration.
      *
@@ -27,8 +33,16 @@ public interface Consensus {
      */
     static List<Quorum.Voter> votersOf(
             Configuration members, List<NodeId> available, Function<NodeId, List<String>> hosts) {
+        return describe(members, members::isVoter, available, hosts);
+    }
+
+    static List<Quorum.Voter> describe(
+            Configuration members,
+            Predicate<NodeId> wanted,
+            List<NodeId> available,
+            Function<NodeId, List<String>> hosts) {
         return members.members().keySet().stream()
-                .filter(members::isVoter)
+                .filter(wanted)
                 .map(id -> new Quorum.Voter(
                         id.value(),
                         Machine.of(hosts.apply(id)),
@@ -46,6 +60,9 @@ public interface Consensus {
 
     /** Asks for proof of leadership, for a linearizable read. Answered by {@code ControllerEvent.ReadSettled}. */
     void read(long read);
+
+    /** Asks Raft to make another voter the leader. If it does, {@code ControllerEvent.Following} comes. */
+    void transferLeadership(NodeId to);
 
     /** The newest storage format that all members are known to read. A member stops at a record of a newer one. */
     int commonFormat();

@@ -61,6 +61,7 @@ public record Survival(
         NO_SUCCESSOR(Verdict.NO, "no in-sync replica would be left to take over", ""),
         SUCCESSOR_UNFIT(Verdict.UNKNOWN, "only a replica that is unfit or out of sync could take over", ""),
         BELOW_MINIMUM(Verdict.NO, "fewer in-sync replicas than minInSyncReplicas would be left", ""),
+        MINIMUM_MAY_RISE(Verdict.UNKNOWN, "minInSyncReplicas rises to 2 as soon as a third replica is in sync", ""),
         TOO_FEW_COPIES(Verdict.NO, "fewer replicas than inSyncReplicas would be left", ""),
         NO_QUORUM(Verdict.NO, "the controllers would have no majority", ""),
         CONTROLLER_HOST_UNKNOWN(Verdict.UNKNOWN, "the addresses do not show which controllers run on the machine", ""),

@@ -47,7 +47,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class GroupReader {
     private static final long OLD_DRAIN_MS = Duration.ofHours(1).toMillis();
-    private static final Quorum NO_QUORUM = new Quorum(List.of(), new TreeMap<>());
 
     private final LoopClock clock;
     private final DecisionLog log;
@@ -87,7 +86,7 @@ public final class GroupReader {
         this.identities = identities;
         this.assessor = assessor;
         this.quorum = quorum;
-        cluster = new GroupInputs.Cluster(false, elections.policy(), NO_QUORUM, withOneReplica);
+        cluster = new GroupInputs.Cluster(false, elections.policy(), Quorum.NONE, withOneReplica);
     }
 
     /** Takes the value of {@code groupsWithOneReplica}. */
@@ -102,7 +101,7 @@ public final class GroupReader {
                         Claimant::replica, Collectors.mapping(Claimant::address, Collectors.toList())));
         boolean leading = log.isLeading();
         GroupInputs.Cluster now = new GroupInputs.Cluster(
-                leading, elections.policy(), leading ? quorum.get() : NO_QUORUM, withOneReplica);
+                leading, elections.policy(), leading ? quorum.get() : Quorum.NONE, withOneReplica);
         // The same object makes the comparison of each group's inputs cheap.
         cluster = now.equals(cluster) ? cluster : now;
         return cluster;

@@ -1,6 +1,7 @@
 package io.mqcontroller.controller.status;
 
 import io.mqcontroller.controller.decide.GroupAssessment;
+import io.mqcontroller.controller.decide.GroupStopRule;
 import io.mqcontroller.controller.decide.GroupSurvival;
 import io.mqcontroller.controller.decide.GroupSurvival.Place;
 import io.mqcontroller.controller.decide.GroupSurvival.Setup;
@@ -44,8 +45,10 @@ public final class SurvivalMessages {
         }
         GroupSurvival survival = new GroupSurvival(assessment, id -> Objects.requireNonNull(setups.get(id)), quorum);
         survival.byFailure().forEach(one -> status.addSurvives(of(one)));
+        GroupStopRule stops = new GroupStopRule(assessment);
         for (Place place : survival.machines()) {
-            status.addPlaces(withAnswers(machine(place.name(), place.controllers(), quorum), place));
+            status.addPlaces(withAnswers(machine(place.name(), place.controllers(), quorum), place)
+                    .setStop(stops.without(replica -> replica.host().equalsIgnoreCase(place.name()))));
         }
         for (Place place : survival.zones()) {
             status.addPlaces(withAnswers(zone(place.name(), quorum), place));

@@ -41,6 +41,7 @@ public final class ViewRefresh {
     /** Work is counted in readings of a quiet group, which take several microseconds. */
     private static final int WORK_A_TURN = 400;
 
+    private static final int MAX_WAITING = 64;
     private static final int WORK_OF_BUILDING = 3;
     private static final int WORK_OF_CHECKS = 10;
     private static final int WORK_OF_JUDGING = 25;
@@ -58,6 +59,9 @@ public final class ViewRefresh {
 
     /** The problems that the last pass has put into words. */
     private Map<GroupKey, Explained> explained = Map.of();
+
+    /** What waits for a new view, the oldest first. */
+    private final List<Runnable> waiting = new ArrayList<>();
 
     private ControllerView view = ControllerView.EMPTY;
     private PSortedMap<GroupKey, GroupStatus> statuses = TreePMap.empty();
@@ -104,6 +108,15 @@ public final class ViewRefresh {
         dueMs = clock.nowMs();
     }
 
+    /** Runs the action when the view has only what was read after this call. Returns false, and does not, if too many wait. */
+    public boolean afterNextPass(Runnable action) {
+        if (waiting.size() >= MAX_WAITING) {
+            return false;
+        }
+        dueMs = clock.nowMs();
+        return waiting.add(action);
+    }
+
     /** The newest result for the group, whose inputs may be outdated. */
     Optional<Judged> lastOf(GroupKey group) {
         return Optional.ofNullable(judged.get(group));
@@ -115,7 +128,7 @@ public final class ViewRefresh {
             return;
         }
         GroupInputs.Cluster cluster = reader.readCluster();
-        if (underWay == null && isIdle(cluster)) {
+        if (underWay == null && waiting.isEmpty() && isIdle(cluster)) {
             asOfMs = clock.toMonotonic(clock.nowMs());
             dueMs = clock.nowMs() + INTERVAL_MS;
             return;
@@ -125,7 +138,11 @@ public final class ViewRefresh {
         if (pass.advance()) {
             pass.publish();
             underWay = null;
-            dueMs = clock.nowMs() + Math.max(INTERVAL_MS, INTERVAL_MS * statuses.size() / GROUPS_AN_INTERVAL);
+            for (int i = 0; i < pass.awaitedBy; i++) {
+                waiting.removeFirst().run();
+            }
+            long intervalMs = Math.max(INTERVAL_MS, INTERVAL_MS * statuses.size() / GROUPS_AN_INTERVAL);
+            dueMs = clock.nowMs() + (waiting.isEmpty() ? intervalMs : 0);
         }
     }
 
@@ -141,6 +158,7 @@ public final class ViewRefresh {
     /** Visits the groups that existed when it began. */
     private final class Pass {
         private final GroupInputs.Cluster cluster;
+        private final int awaitedBy = waiting.size();
         private final long beganMs = clock.toMonotonic(clock.nowMs());
         private final ClusterMetadata metadata = log.committed().metadata();
         private final Iterator<BrokerGroup> left = metadata.groups().values().iterator();

@@ -3,10 +3,10 @@ package io.mqcontroller.server.agents;
 import com.google.protobuf.ByteString;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerService;
-import io.mqcontroller.controller.api.ControllerService.Drain;
 import io.mqcontroller.controller.api.ControllerService.ElectMaster;
 import io.mqcontroller.controller.api.ControllerService.Elected;
 import io.mqcontroller.controller.api.ControllerService.SwitchOver;
+import io.mqcontroller.controller.api.Drain;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.history.OperatorActions;
 import io.mqcontroller.controller.state.Limits;
@@ -292,7 +292,7 @@ final class AgentRouter {
             }
             case DRAIN -> {
                 Drain wanted = requests.drain(frame.getDrain());
-                answer(answer, actions.drain(wanted, requests.remote()), AgentAnswers::drained);
+                answer(answer, actions.drain(wanted, requests.remote()), (reply, drained) -> reply.setDrain(drained));
             }
             case GROUP ->
                 answer(

@@ -1,6 +1,7 @@
 package io.mqcontroller.server.console;
 
 import io.mqcontroller.controller.api.ConnectionId;
+import io.mqcontroller.controller.api.Drain;
 import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupKey;
@@ -40,6 +41,13 @@ record ActionTarget(Optional<GroupKey> group, Optional<BrokerId> replica, String
                 replica.isEmpty() ? Optional.empty() : Optional.of(new BrokerId(Long.parseLong(replica))),
                 machine,
                 all);
+    }
+
+    /** Empty unless it is a replica or a machine. */
+    Optional<Drain.Target> toDrain() {
+        return machine.isEmpty()
+                ? replica.map(id -> new Drain.OneReplica(group.orElseThrow(), id))
+                : Optional.of(new Drain.WholeMachine(machine));
     }
 
     GroupRef ref() {

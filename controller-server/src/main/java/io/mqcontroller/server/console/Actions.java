@@ -1,17 +1,15 @@
 package io.mqcontroller.server.console;
 
-import io.mqcontroller.controller.api.ControllerService.Drain;
 import io.mqcontroller.controller.api.ControllerService.ElectMaster;
 import io.mqcontroller.controller.api.ControllerService.Elected;
 import io.mqcontroller.controller.api.ControllerService.PauseElections;
 import io.mqcontroller.controller.api.ControllerService.SwitchOver;
-import io.mqcontroller.controller.api.Drained;
+import io.mqcontroller.controller.api.Drain;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.ElectionPause;
-import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.status.GroupStates;
-import io.mqcontroller.proto.controller.GroupStatus;
+import io.mqcontroller.proto.controller.DrainReply;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.shared.broker.MessageBounds;
 import java.time.Instant;
@@ -70,28 +68,44 @@ final class Actions {
                 .orElseGet(ConsoleMessage.NO_SUCCESSOR::response);
     }
 
-    CompletionStage<ApiResponse> drain(ActionTarget target, boolean drained, String author) {
-        if (target.replica().isEmpty() && target.machine().isEmpty()) {
-            return needs("cluster, group and replica, or machine");
+    CompletionStage<ApiResponse> forecastDrain(ActionTarget target) {
+        return ifDrainable(
+                target,
+                what -> answer(
+                        sources.service().drain(new Drain(what, Drain.Action.FORECAST)),
+                        forecast -> ApiResponse.of(200, true, DrainJson.of(forecast))));
+    }
+
+    CompletionStage<ApiResponse> drain(ActionTarget target, Map<String, String> members, String author) {
+        Drain.Action action = members.getOrDefault("allowDowntime", "").equals("true")
+                ? Drain.Action.BEGIN_ALLOWING_DOWNTIME
+                : Drain.Action.BEGIN;
+        return ifDrainable(
+                target, what -> answer(sources.actions().drain(new Drain(what, action), author), Actions::drained));
+    }
+
+    private static ApiResponse drained(DrainReply done) {
+        if (done.getRejected()) {
+            return ConsoleMessage.MAY_NOT_STOP.response(
+                    Map.of("detail", done.getStop().getObstacles(0).getText()));
         }
-        // The statuses from before the drain: in later ones, a switchover that has begun leaves no further successor.
-        Map<GroupKey, GroupStatus> before = sources.view().get().groups();
-        Drain wanted = new Drain(target.group(), target.replica(), target.machine(), drained);
-        return answer(sources.actions().drain(wanted, author), done -> {
-            int replicas = done.replicas().size();
-            if (!drained) {
-                return ConsoleMessage.UNDRAINED.response(Map.of("replicas", replicas));
-            }
-            long masters = done.replicas().stream().filter(Drained.One::master).count();
-            long moving = done.replicas().stream()
-                    .filter(replica -> replica.master() && replica.hindrance().isEmpty())
-                    .map(master -> before.getOrDefault(master.group(), GroupStatus.getDefaultInstance()))
-                    .filter(group ->
-                            Places.whyMasterStays(group, target.machine()).isEmpty())
-                    .count();
-            return ConsoleMessage.DRAINED.response(
-                    Map.of("replicas", replicas, "moving", moving, "staying", masters - moving));
-        });
+        return ConsoleMessage.DRAINED.response(Map.of(
+                "replicas", done.getReplicasCount(),
+                "moving", DrainJson.moving(done),
+                "staying", DrainJson.staying(done).count()));
+    }
+
+    CompletionStage<ApiResponse> undrain(ActionTarget target, String author) {
+        return ifDrainable(
+                target,
+                what -> answer(
+                        sources.actions().drain(new Drain(what, Drain.Action.END), author),
+                        done -> ConsoleMessage.UNDRAINED.response(Map.of("replicas", done.getReplicasCount()))));
+    }
+
+    private static CompletionStage<ApiResponse> ifDrainable(
+            ActionTarget target, Function<Drain.Target, CompletionStage<ApiResponse>> action) {
+        return target.toDrain().map(action).orElseGet(() -> needs("cluster, group and replica, or machine"));
     }
 
     CompletionStage<ApiResponse> pause(ActionTarget target, Map<String, String> members, String author) {

@@ -109,11 +109,12 @@ public final class ConsoleApi implements AutoCloseable {
                 feed.follow(sources.view().get());
                 yield groups.of(target);
             }
-            case PLACES -> CompletableFuture.completedFuture(new Places(sources).response(parameters));
+            case PLACES -> Places.answer(sources, parameters, thread);
+            case DRAIN_FORECAST -> actions.forecastDrain(target);
             case SWITCH_OVER -> actions.switchOver(target, author);
             case ELECT -> actions.elect(target, author);
-            case DRAIN -> actions.drain(target, true, author);
-            case UNDRAIN -> actions.drain(target, false, author);
+            case DRAIN -> actions.drain(target, parameters, author);
+            case UNDRAIN -> actions.undrain(target, author);
             case PAUSE -> actions.pause(target, parameters, author);
             case RESUME -> actions.resume(target, author);
         };

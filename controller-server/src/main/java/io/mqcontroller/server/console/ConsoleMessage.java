@@ -52,7 +52,7 @@ public enum ConsoleMessage {
     SWITCHOVER_OVERTAKEN(409, "{detail}"),
     MASTER_ALIVE(409, "the group has a live master; use a switchover to change it"),
     IS_MASTER(409, "this replica is the master"),
-    MASTER_WITHOUT_AGENT(409, "the master has no agent, so a switchover may lose messages"),
+    MAY_NOT_STOP(409, "nothing was drained, because {detail}"),
     NO_SUCCESSOR(409, "no replica elsewhere can take over now"),
     LIVENESS_UNKNOWN(409, "without the leader it is not known which replicas are alive"),
 

@@ -1,9 +1,15 @@
 package io.mqcontroller.server.console;
 
 import io.mqcontroller.controller.api.ControllerView;
-import io.mqcontroller.controller.status.GroupStates;
+import io.mqcontroller.controller.api.Drain;
+import io.mqcontroller.controller.api.Reply;
+import io.mqcontroller.controller.status.MachineList;
 import io.mqcontroller.controller.status.StateMessages;
+import io.mqcontroller.proto.controller.DrainReply;
+import io.mqcontroller.proto.controller.DrainedController;
+import io.mqcontroller.proto.controller.DrainedNameServer;
 import io.mqcontroller.proto.controller.GroupStatus;
+import io.mqcontroller.proto.controller.MachineStatus;
 import io.mqcontroller.proto.controller.Outlook;
 import io.mqcontroller.proto.controller.PlaceSurvival;
 import io.mqcontroller.proto.controller.ReplicaStatus;
@@ -16,10 +22,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Counts, for each machine and each zone, the leader's answers on whether the groups would keep their messages and their writes. */
+/**
+ * Counts, for each machine and each zone, the leader's answers on whether the groups would keep their messages and their writes after its
+ * failure. It adds whether a machine may stop.
+ */
 @NullMarked
 final class Places {
     private static final int MAX_NAMED = 100;
@@ -27,6 +39,7 @@ final class Places {
 
     private final ControllerView view;
     private final long ageMs;
+    private final Optional<MachineList> list;
     private final Map<String, Place> machines = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<String, Place> zones = new TreeMap<>();
 
@@ -71,7 +84,36 @@ final class Places {
         }
     }
 
-    Places(ConsoleSources sources) {
+    /**
+     * @param parameters may select a {@code machine} or a {@code zone}
+     * @param thread does the work, so that the controller loop does not
+     */
+    static CompletionStage<ApiResponse> answer(
+            ConsoleSources sources, Map<String, String> parameters, Executor thread) {
+        return sources.service()
+                .survey(false)
+                .thenComposeAsync(
+                        survey -> {
+                            Places places = new Places(sources, valueOf(survey).map(MachineList::new));
+                            Optional<Place> selected = places.selected(parameters);
+                            return selected.filter(place -> place.isMachine && place.drained > 0 && place.masters > 0)
+                                    .map(machine -> sources.service()
+                                            .drain(new Drain(new Drain.BrokersOn(machine.name), Drain.Action.FORECAST))
+                                            .thenApply(Places::valueOf))
+                                    .orElse(CompletableFuture.completedFuture(Optional.empty()))
+                                    .thenApplyAsync(drain -> places.response(selected, drain), thread);
+                        },
+                        thread);
+    }
+
+    private static <T> Optional<T> valueOf(Reply<T> reply) {
+        return reply instanceof Reply.Done<T>(T value) ? Optional.of(value) : Optional.empty();
+    }
+
+    /** @param list empty unless this controller leads */
+    private Places(ConsoleSources sources, Optional<MachineList> list) {
+        this.list = list;
+        list.ifPresent(known -> known.names().forEach(this::machine));
         ageMs = sources.viewAgeMs().getAsLong();
         view = sources.view().get();
         for (GroupStatus group : view.groups().values()) {
@@ -109,10 +151,13 @@ final class Places {
                 .build();
     }
 
-    /** @param parameters may select a {@code machine} or a {@code zone} */
-    ApiResponse response(Map<String, String> parameters) {
-        Optional<Place> selected = Optional.ofNullable(machines.get(parameters.getOrDefault("machine", "")))
+    private Optional<Place> selected(Map<String, String> parameters) {
+        return Optional.ofNullable(machines.get(parameters.getOrDefault("machine", "")))
                 .or(() -> Optional.ofNullable(zones.get(parameters.getOrDefault("zone", ""))));
+    }
+
+    /** @param drain tells why masters stay on the selected machine, if it is drained and has any */
+    private ApiResponse response(Optional<Place> selected, Optional<DrainReply> drain) {
         return ApiResponse.of(
                 200,
                 view.leading(),
@@ -120,7 +165,7 @@ final class Places {
                         "ageMs", ageMs,
                         "machines", Fields.lazily(List.copyOf(machines.values()), this::counts),
                         "zones", Fields.lazily(List.copyOf(zones.values()), this::counts),
-                        "selected", selected.map(this::details).orElse(null)));
+                        "selected", selected.map(place -> details(place, drain)).orElse(null)));
     }
 
     /** The groups that the loss of a place can affect. */
@@ -136,19 +181,43 @@ final class Places {
             messages.merge(GroupJson.verdictOf(survival.getMessages()), 1, Integer::sum);
             writes.merge(GroupJson.verdictOf(survival.getWrites()), 1, Integer::sum);
         }
+        MachineStatus machine = statusOf(place).orElse(MachineStatus.getDefaultInstance());
         return Fields.object(
-                "name", place.name,
-                "zone", place.zone,
-                "replicas", place.replicas,
-                "masters", place.masters,
-                "dead", view.leading() ? place.dead : null,
-                "drained", place.drained,
+                "name",
+                place.name,
+                "zone",
+                place.zone,
+                "mayStop",
+                DrainJson.verdictOf(machine.getStop()),
+                "servers",
+                machine.getControllersCount() + machine.getNameServersCount(),
+                "drainedServers",
+                machine.getControllersList().stream()
+                                .filter(DrainedController::getDrained)
+                                .count()
+                        + machine.getNameServersList().stream()
+                                .filter(DrainedNameServer::getDrained)
+                                .count(),
+                "replicas",
+                place.replicas,
+                "masters",
+                place.masters,
+                "dead",
+                view.leading() ? place.dead : null,
+                "drained",
+                place.drained,
                 "quorumLost",
-                        place.endangeredQuorum
-                                .filter(quorum -> quorum.getVerdict().equals("NO"))
-                                .isPresent(),
-                "messages", messages,
-                "writes", writes);
+                place.endangeredQuorum
+                        .filter(quorum -> quorum.getVerdict().equals("NO"))
+                        .isPresent(),
+                "messages",
+                messages,
+                "writes",
+                writes);
+    }
+
+    private Optional<MachineStatus> statusOf(Place place) {
+        return list.filter(_ -> place.isMachine).flatMap(known -> known.named(place.name));
     }
 
     private static Map<String, Integer> noVerdicts() {
@@ -157,7 +226,7 @@ final class Places {
         return counts;
     }
 
-    private Map<String, @Nullable Object> details(Place place) {
+    private Map<String, @Nullable Object> details(Place place, Optional<DrainReply> drain) {
         List<Object> messages = new ArrayList<>();
         List<Object> writes = new ArrayList<>();
         for (GroupStatus group : affectedBy(place)) {
@@ -172,8 +241,10 @@ final class Places {
                 messages,
                 "writes",
                 writes,
+                "stop",
+                statusOf(place).map(MachineStatus::getStop).map(DrainJson::of).orElse(null),
                 "drain",
-                place.isMachine ? drainOf(place) : null);
+                drain.map(DrainJson::of).orElse(null));
     }
 
     private static void addUnlessYes(List<Object> named, GroupStatus group, Outlook outlook) {
@@ -182,37 +253,5 @@ final class Places {
             fields.putAll(GroupJson.OUTLOOK.fields(outlook));
             named.add(fields);
         }
-    }
-
-    private static Map<String, @Nullable Object> drainOf(Place machine) {
-        List<Object> named = new ArrayList<>();
-        int staying = 0;
-        for (GroupStatus group : machine.groups) {
-            Optional<ConsoleMessage> why = GroupStates.masterOf(group)
-                    .filter(master -> isOn(master, machine.name))
-                    .flatMap(_ -> whyMasterStays(group, machine.name));
-            if (why.isPresent() && ++staying <= MAX_NAMED) {
-                Map<String, @Nullable Object> fields = OverviewJson.name(StateMessages.keyOf(group.getGroup()));
-                fields.put("why", why.get().fields());
-                named.add(fields);
-            }
-        }
-        return Fields.object("moving", machine.masters - staying, "staying", staying, "stay", named);
-    }
-
-    /** @param machine is drained with the master; empty if only the master is */
-    static Optional<ConsoleMessage> whyMasterStays(GroupStatus group, String machine) {
-        if (GroupStates.masterOf(group).filter(master -> !master.getAgent()).isPresent()) {
-            return Optional.of(ConsoleMessage.MASTER_WITHOUT_AGENT);
-        } else if (!GroupJson.isLivenessKnown(group)) {
-            return Optional.of(ConsoleMessage.LIVENESS_UNKNOWN);
-        }
-        boolean moves = group.getReplicasList().stream()
-                .anyMatch(replica -> replica.getSwitchoverTarget() && !isOn(replica, machine));
-        return moves ? Optional.empty() : Optional.of(ConsoleMessage.NO_SUCCESSOR);
-    }
-
-    private static boolean isOn(ReplicaStatus replica, String machine) {
-        return Addresses.machine(replica.getAddress()).equalsIgnoreCase(machine);
     }
 }

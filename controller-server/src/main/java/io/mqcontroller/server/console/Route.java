@@ -11,6 +11,7 @@ enum Route {
     STATE,
     GROUP,
     PLACES,
+    DRAIN_FORECAST,
     SWITCH_OVER,
     ELECT,
     DRAIN,
@@ -24,7 +25,7 @@ enum Route {
     }
 
     boolean isAction() {
-        return this != STATE && this != GROUP && this != PLACES;
+        return this != STATE && this != GROUP && this != PLACES && this != DRAIN_FORECAST;
     }
 
     /** Returns empty for a path that only a newer follower knows. */

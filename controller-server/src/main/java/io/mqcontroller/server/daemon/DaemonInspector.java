@@ -102,6 +102,11 @@ final class DaemonInspector implements NodeInspector {
     }
 
     @Override
+    public Executor slowWork() {
+        return mayWait;
+    }
+
+    @Override
     public boolean drained(boolean isDrained) {
         return drained.getAndSet(isDrained) != isDrained;
     }

@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /**
  * Reports the state of this controller process to operators, and changes its log levels and configuration. Any thread; stages
@@ -64,6 +65,9 @@ public interface NodeInspector {
      * @param by address of the operator
      */
     CompletionStage<ConfigChange> changeConfiguration(String key, String value, boolean dryRun, String by);
+
+    /** Runs work that takes too long for an event loop or the controller loop. */
+    Executor slowWork();
 
     /** Texts for finding a fault in this controller, by file name. */
     CompletionStage<SortedMap<String, String>> diagnostics();

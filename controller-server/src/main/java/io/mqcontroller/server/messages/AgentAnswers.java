@@ -2,7 +2,6 @@ package io.mqcontroller.server.messages;
 
 import io.mqcontroller.controller.api.AssessedView;
 import io.mqcontroller.controller.api.ControllerService.Elected;
-import io.mqcontroller.controller.api.Drained;
 import io.mqcontroller.controller.api.LeaseAnswer;
 import io.mqcontroller.controller.api.RoleView;
 import io.mqcontroller.controller.state.AckRule;
@@ -10,8 +9,6 @@ import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.controller.status.StateMessages;
-import io.mqcontroller.proto.controller.DrainReply;
-import io.mqcontroller.proto.controller.DrainedReplica;
 import io.mqcontroller.proto.controller.ElectMasterReply;
 import io.mqcontroller.proto.controller.GroupReply;
 import io.mqcontroller.proto.controller.GroupView;
@@ -25,7 +22,7 @@ import io.mqcontroller.proto.controller.SwitchOverReply;
 import io.mqcontroller.shared.broker.PeerProfile;
 import io.mqcontroller.shared.broker.ReplicationTlsMode;
 
-/** Writes the content of answers to agents and tools: groups, elections, drains and leases as protobuf messages. */
+/** Writes the content of answers to agents and tools: groups, elections and leases as protobuf messages. */
 public final class AgentAnswers {
     private AgentAnswers() {}
 
@@ -47,20 +44,6 @@ public final class AgentAnswers {
     public static void switchedOver(ServerFrame.Builder frame, Elected elected) {
         frame.setSwitchOver(
                 SwitchOverReply.newBuilder().setGroup(of(elected.view())).setChanged(elected.changed()));
-    }
-
-    public static void drained(ServerFrame.Builder frame, Drained drained) {
-        DrainReply.Builder reply = DrainReply.newBuilder();
-        for (Drained.One one : drained.replicas()) {
-            reply.addReplicas(DrainedReplica.newBuilder()
-                    .setGroup(StateMessages.of(one.group()))
-                    .setBrokerId(one.id().value())
-                    .setAddress(one.address())
-                    .setDrained(one.drained())
-                    .setMaster(one.master())
-                    .setHindrance(one.hindrance()));
-        }
-        frame.setDrain(reply);
     }
 
     public static void heartbeat(ServerFrame.Builder frame, LeaseAnswer answer) {

@@ -11,13 +11,13 @@ import io.mqcontroller.controller.api.ControllerService.BrokerStarting;
 import io.mqcontroller.controller.api.ControllerService.CleanBrokers;
 import io.mqcontroller.controller.api.ControllerService.CompareLogs;
 import io.mqcontroller.controller.api.ControllerService.DismissLosses;
-import io.mqcontroller.controller.api.ControllerService.Drain;
 import io.mqcontroller.controller.api.ControllerService.ElectMaster;
 import io.mqcontroller.controller.api.ControllerService.GroupQuery;
 import io.mqcontroller.controller.api.ControllerService.PauseElections;
 import io.mqcontroller.controller.api.ControllerService.Register;
 import io.mqcontroller.controller.api.ControllerService.ReplicaRef;
 import io.mqcontroller.controller.api.ControllerService.SwitchOver;
+import io.mqcontroller.controller.api.Drain;
 import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.api.HandOverReport;
 import io.mqcontroller.controller.api.KnownState;
@@ -341,18 +341,23 @@ public final class AgentRequests {
     }
 
     public Drain drain(DrainRequest request) throws BadRequestException {
-        if (request.getMachine().isEmpty()) {
-            return new Drain(
-                    Optional.of(group(request.getGroup())),
-                    Optional.of(id("broker_id", request.getBrokerId())),
-                    "",
-                    request.getDrained());
+        boolean checked = request.hasAllowDowntime() && !request.getAllowDowntime();
+        Drain.Action begin = checked ? Drain.Action.BEGIN : Drain.Action.BEGIN_ALLOWING_DOWNTIME;
+        return new Drain(drainTarget(request), request.getDrained() ? begin : Drain.Action.END);
+    }
+
+    public Drain.Target drainTarget(DrainRequest request) throws BadRequestException {
+        boolean replica = request.hasGroup() || request.getBrokerId() != 0;
+        boolean machine = !request.getMachine().isEmpty();
+        if (!request.getController().isEmpty() && !replica && !machine) {
+            return new Drain.OneController(text("controller", request.getController()));
+        } else if (!request.getController().isEmpty() || (replica && machine)) {
+            throw new BadRequestException("specify either machine, or controller, or group and broker_id");
+        } else if (machine) {
+            String host = text("machine", request.getMachine());
+            return request.getBrokersOnly() ? new Drain.BrokersOn(host) : new Drain.WholeMachine(host);
         }
-        if (request.hasGroup() || request.getBrokerId() != 0) {
-            throw new BadRequestException("specify either machine, or group and broker_id");
-        }
-        return new Drain(
-                Optional.empty(), Optional.empty(), text("machine", request.getMachine()), request.getDrained());
+        return new Drain.OneReplica(group(request.getGroup()), id("broker_id", request.getBrokerId()));
     }
 
     public PauseElections pauseElections(PauseElectionsRequest request) throws BadRequestException {

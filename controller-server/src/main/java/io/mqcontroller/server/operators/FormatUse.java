@@ -15,6 +15,7 @@ enum FormatUse {
     LIFECYCLES(8, "the addition and the retirement of a group are recorded, and a retired group stays out"),
     GROUP_MINIMUM(9, "a group that has had three replicas in sync keeps its minInSyncReplicas of 2 across restarts"),
     BROKER_SETTINGS(9, "the controllers store central settings for the brokers"),
+    SERVER_DRAINS(9, "a drained controller or name server counts as stopped for other drains, also after a restart"),
     ADMISSIONS(9, "the hosts of replicas are recorded, and in protected mode an unknown host waits for admission");
 
     final int format;

@@ -4,11 +4,13 @@ import com.google.protobuf.ByteString;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.ControllerService.CleanBrokers;
+import io.mqcontroller.controller.api.Drain;
 import io.mqcontroller.controller.api.LogOrder;
 import io.mqcontroller.controller.history.OperatorAction;
 import io.mqcontroller.controller.history.OperatorActions;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Lifecycle.Phase;
+import io.mqcontroller.controller.status.MachineList;
 import io.mqcontroller.controller.status.StateMessages;
 import io.mqcontroller.proto.controller.AdmitHostReply;
 import io.mqcontroller.proto.controller.AdmitHostRequest;
@@ -123,6 +125,13 @@ public final class OperatorRequests {
             case DIAGNOSTICS -> inspector.diagnostics().thenApply(OperatorRequests::diagnostics);
             case SNAPSHOT -> snapshots.serve(request.getSnapshot());
             case NODE_DRAIN -> drain(request.getNodeDrain().getDrained(), requests.remote());
+            case DRAIN_FORECAST ->
+                service.drain(new Drain(requests.drainTarget(request.getDrainForecast()), Drain.Action.FORECAST))
+                        .thenApply(reply -> Replies.of(
+                                reply,
+                                (frame, forecast) -> frame.setOperator(
+                                        OperatorReply.newBuilder().setDrainForecast(forecast))));
+            case MACHINES -> machines(request.getMachines().getAfter());
             case COMPARE_LOGS ->
                 service.compareLogs(requests.compareLogs(request.getCompareLogs()))
                         .thenApply(reply -> Replies.of(
@@ -156,10 +165,21 @@ public final class OperatorRequests {
             case DISMISS_LOSS -> dismiss(request.getDismissLoss(), requests);
             case TRUNCATION, REPLICA_DIAGNOSTICS ->
                 throw new IllegalArgumentException("this request is relayed to an agent");
-            case MACHINES, DRAIN_FORECAST, KIND_NOT_SET ->
+            case KIND_NOT_SET ->
                 CompletableFuture.completedFuture(Replies.failed(
                         StatusCode.UNSUPPORTED, "this version does not support the request; upgrade the controllers"));
         };
+    }
+
+    /** The first page waits for a new view, so that it shows a drain that has just returned. */
+    private CompletionStage<ServerFrame.Builder> machines(String after) {
+        return service.survey(after.isEmpty())
+                .thenApplyAsync(
+                        reply -> Replies.of(
+                                reply,
+                                (frame, survey) -> frame.setOperator(
+                                        OperatorReply.newBuilder().setMachines(new MachineList(survey).page(after)))),
+                        inspector.slowWork());
     }
 
     private CompletionStage<ServerFrame.Builder> announce(AnnounceRequest request, AgentRequests requests)

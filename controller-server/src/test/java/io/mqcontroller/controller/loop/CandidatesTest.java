@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.controller.api.ControllerService.Drain;
 import io.mqcontroller.controller.api.ControllerService.ElectMaster;
 import io.mqcontroller.controller.api.ControllerService.Elected;
 import io.mqcontroller.controller.api.ControllerService.SwitchOver;
+import io.mqcontroller.controller.api.Drain;
 import io.mqcontroller.controller.api.HandOverReport;
 import io.mqcontroller.controller.api.RoleView;
 import io.mqcontroller.controller.config.Settings;
@@ -390,14 +390,14 @@ class CandidatesTest {
         two.beat();
         assertTrue(switchOver(two, false).message().startsWith("LACKS_BACKLOG: "));
         assertTrue(h.designate("g", 2).message().startsWith("LACKS_BACKLOG: "));
-        Drain drain = new Drain(Optional.of(CoreHarness.key("g")), Optional.of(new BrokerId(1)), "", true);
+        Drain drain = new Drain(
+                new Drain.OneReplica(CoreHarness.key("g"), new BrokerId(1)), Drain.Action.BEGIN_ALLOWING_DOWNTIME);
         h.ask(RequestHandler::drain, drain).value();
         agents.pass(1_000);
         assertTrue(h.ask(RequestHandler::drain, drain)
                 .value()
-                .replicas()
-                .get(0)
-                .hindrance()
+                .getReplicas(0)
+                .getHindrance()
                 .startsWith("LACKS_BACKLOG: "));
         assertTrue(switchOver(two, true).isWaiting());
     }

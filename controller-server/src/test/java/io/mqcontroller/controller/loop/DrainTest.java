@@ -3,14 +3,15 @@ package io.mqcontroller.controller.loop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.controller.api.ControllerService.Drain;
-import io.mqcontroller.controller.api.Drained;
+import io.mqcontroller.controller.api.Drain;
 import io.mqcontroller.controller.api.HandOverOrder;
 import io.mqcontroller.controller.api.HandOverReport;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.loop.CoreHarness.Answer;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Refusal;
+import io.mqcontroller.proto.controller.DrainReply;
+import io.mqcontroller.proto.controller.DrainedReplica;
 import io.mqcontroller.proto.controller.SlaveStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,14 +40,17 @@ class DrainTest {
         return members;
     }
 
-    private Answer<Drained> drain(String name, long id, boolean drained) {
+    private Answer<DrainReply> drain(String name, long id, boolean drained) {
         return h.ask(
                 RequestHandler::drain,
-                new Drain(Optional.of(CoreHarness.key(name)), Optional.of(new BrokerId(id)), "", drained));
+                new Drain(
+                        new Drain.OneReplica(CoreHarness.key(name), new BrokerId(id)),
+                        drained ? Drain.Action.BEGIN_ALLOWING_DOWNTIME : Drain.Action.END));
     }
 
-    private Answer<Drained> drainMachine(String machine) {
-        return h.ask(RequestHandler::drain, new Drain(Optional.empty(), Optional.empty(), machine, true));
+    private Answer<DrainReply> drainMachine(String machine) {
+        return h.ask(
+                RequestHandler::drain, new Drain(new Drain.BrokersOn(machine), Drain.Action.BEGIN_ALLOWING_DOWNTIME));
     }
 
     private void isMaster(String name, long id) {
@@ -69,14 +73,14 @@ class DrainTest {
     @Test
     void theMasterIsSwitchedOverAndAskingAgainTellsSo() {
         List<Agent> members = group("g", 3);
-        Drained.One first = drain("g", 1, true).value().replicas().get(0);
-        assertTrue(first.drained() && first.master());
+        DrainedReplica first = drain("g", 1, true).value().getReplicas(0);
+        assertTrue(first.getDrained() && first.getMaster());
         h.pass(600);
         assertTrue(handsOver(members.get(0)));
         isMaster("g", 2);
-        assertTrue(drain("g", 1, true).value().replicas().get(0).master(), "it may still get the role back");
+        assertTrue(drain("g", 1, true).value().getReplicas(0).getMaster(), "it may still get the role back");
         members.get(1).beat();
-        assertEquals(false, drain("g", 1, true).value().replicas().get(0).master());
+        assertEquals(false, drain("g", 1, true).value().getReplicas(0).getMaster());
         h.pass(600);
         assertEquals(Optional.empty(), members.get(1).beat().value().handOver(), "it is not drained");
     }
@@ -108,7 +112,7 @@ class DrainTest {
         drain("g", 1, true).value();
         agents.pass(1_100);
         isMaster("g", 1);
-        String hindrance = drain("g", 1, true).value().replicas().get(0).hindrance();
+        String hindrance = drain("g", 1, true).value().getReplicas(0).getHindrance();
         assertTrue(hindrance.startsWith("DRAINED: "), hindrance);
         assertEquals(Optional.empty(), members.get(0).beat().value().handOver());
     }
@@ -121,10 +125,10 @@ class DrainTest {
         elsewhere.broker.address = "10.9.9.9:10911";
         h.apply(elsewhere.broker).value();
         elsewhere.register().value();
-        assertEquals(3, drainMachine("127.0.0.1").value().replicas().size());
-        Drained.One other = drainMachine("10.9.9.9").value().replicas().get(0);
-        assertEquals(CoreHarness.key("b"), other.group());
-        assertEquals(new BrokerId(2), other.id());
+        assertEquals(3, drainMachine("127.0.0.1").value().getReplicasCount());
+        DrainedReplica other = drainMachine("10.9.9.9").value().getReplicas(0);
+        assertEquals("b", other.getGroup().getBrokerName());
+        assertEquals(2, other.getBrokerId());
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.ControllerService;
+import io.mqcontroller.controller.api.Drain;
 import io.mqcontroller.controller.api.HandOverOrder;
 import io.mqcontroller.controller.api.HandOverReport;
 import io.mqcontroller.controller.loop.Agents.Agent;
@@ -287,7 +288,9 @@ class EventCausesTest {
         h.askAs(
                         ALICE,
                         RequestHandler::drain,
-                        new ControllerService.Drain(Optional.of(CoreHarness.key("g")), Optional.of(one.id()), "", true))
+                        new Drain(
+                                new Drain.OneReplica(CoreHarness.key("g"), one.id()),
+                                Drain.Action.BEGIN_ALLOWING_DOWNTIME))
                 .value();
         leadAgain();
         allowSwitchovers();

@@ -3,10 +3,9 @@ package io.mqcontroller.controller.loop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.controller.api.ControllerService.Drain;
 import io.mqcontroller.controller.api.ControllerService.Elected;
 import io.mqcontroller.controller.api.ControllerService.SwitchOver;
-import io.mqcontroller.controller.api.Drained;
+import io.mqcontroller.controller.api.Drain;
 import io.mqcontroller.controller.api.HandOverOrder;
 import io.mqcontroller.controller.api.HandOverReport;
 import io.mqcontroller.controller.api.KnownState;
@@ -19,6 +18,7 @@ import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.GroupProblem;
 import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.controller.state.SyncStateSet;
+import io.mqcontroller.proto.controller.DrainedReplica;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -282,17 +282,17 @@ class FailedPromotionTest {
     @Test
     void aDrainIsNotFinishedByASwitchoverThatFails() {
         group(AckRule.WEAKER);
-        Drain drain = new Drain(Optional.of(CoreHarness.key("g")), Optional.of(new BrokerId(1)), "", true);
+        Drain drain = new Drain(
+                new Drain.OneReplica(CoreHarness.key("g"), new BrokerId(1)), Drain.Action.BEGIN_ALLOWING_DOWNTIME);
         h.ask(RequestHandler::drain, drain).value();
         h.pass(600);
         handOver();
-        assertTrue(h.ask(RequestHandler::drain, drain).value().replicas().get(0).master());
+        assertTrue(h.ask(RequestHandler::drain, drain).value().getReplicas(0).getMaster());
         givesBack(two);
         isMaster(one);
-        Drained.One drained =
-                h.ask(RequestHandler::drain, drain).value().replicas().get(0);
-        assertTrue(drained.master());
-        assertTrue(drained.hindrance().startsWith("PROMOTION_FAILED: "), drained.hindrance());
+        DrainedReplica drained = h.ask(RequestHandler::drain, drain).value().getReplicas(0);
+        assertTrue(drained.getMaster());
+        assertTrue(drained.getHindrance().startsWith("PROMOTION_FAILED: "), drained.getHindrance());
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.ControllerService;
+import io.mqcontroller.controller.api.Drain;
 import io.mqcontroller.controller.api.HandOverReport;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.proto.controller.AgentStatus;
@@ -143,7 +144,9 @@ class FailoverReportTest {
     void aDrainHasItsTime() {
         h.ask(
                         RequestHandler::drain,
-                        new ControllerService.Drain(Optional.of(CoreHarness.key("g")), Optional.of(two.id()), "", true))
+                        new Drain(
+                                new Drain.OneReplica(CoreHarness.key("g"), two.id()),
+                                Drain.Action.BEGIN_ALLOWING_DOWNTIME))
                 .value();
         assertEquals(h.nowMs, h.group("g").replicas().get(two.id()).drainedAtWallMs());
     }

@@ -28,6 +28,7 @@ public final class FakeConsensus implements Consensus {
     final Deque<Proposal> proposals = new ArrayDeque<>();
     final Deque<Long> reads = new ArrayDeque<>();
     final List<Sent> sent = new ArrayList<>();
+    final List<NodeId> transfers = new ArrayList<>();
     int proposalCount;
     int readCount;
     long term = 1;
@@ -77,6 +78,11 @@ public final class FakeConsensus implements Consensus {
     @Override
     public Optional<RaftStatus> status() {
         return status;
+    }
+
+    @Override
+    public void transferLeadership(NodeId to) {
+        transfers.add(to);
     }
 
     @Override

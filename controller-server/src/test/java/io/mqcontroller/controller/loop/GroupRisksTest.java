@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.controller.api.ControllerService;
+import io.mqcontroller.controller.api.Drain;
 import io.mqcontroller.controller.decide.RiskKind;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.state.AckRule;
@@ -15,7 +15,6 @@ import io.mqcontroller.proto.controller.Risk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -73,11 +72,11 @@ class GroupRisksTest {
     private void drain(int id) {
         h.ask(
                         RequestHandler::drain,
-                        new ControllerService.Drain(
-                                Optional.of(CoreHarness.key("g")),
-                                Optional.of(replicas.get(id - 1).id()),
-                                "",
-                                true))
+                        new Drain(
+                                new Drain.OneReplica(
+                                        CoreHarness.key("g"),
+                                        replicas.get(id - 1).id()),
+                                Drain.Action.BEGIN_ALLOWING_DOWNTIME))
                 .value();
     }
 

@@ -9,6 +9,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.mqcontroller.controller.api.ControllerService;
+import io.mqcontroller.controller.api.Drain;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.replication.RecentStates;
 import io.mqcontroller.controller.replication.ReplicatedState;
@@ -124,7 +125,7 @@ class HistoryTest {
         h.askAs(
                         "alice (secret) 10.0.0.7:4",
                         RequestHandler::drain,
-                        new ControllerService.Drain(Optional.empty(), Optional.empty(), machine, true))
+                        new Drain(new Drain.BrokersOn(machine), Drain.Action.BEGIN_ALLOWING_DOWNTIME))
                 .value();
 
         Event told = last(EventKind.REPLICA_DRAINED);
@@ -146,8 +147,9 @@ class HistoryTest {
     private void drain(boolean drained) {
         h.ask(
                         RequestHandler::drain,
-                        new ControllerService.Drain(
-                                Optional.of(CoreHarness.key("g")), Optional.of(new BrokerId(2)), "", drained))
+                        new Drain(
+                                new Drain.OneReplica(CoreHarness.key("g"), new BrokerId(2)),
+                                drained ? Drain.Action.BEGIN_ALLOWING_DOWNTIME : Drain.Action.END))
                 .value();
     }
 
@@ -162,8 +164,9 @@ class HistoryTest {
         try {
             h.ask(
                     RequestHandler::drain,
-                    new ControllerService.Drain(
-                            Optional.of(CoreHarness.key("g")), Optional.of(new BrokerId(2)), "", true));
+                    new Drain(
+                            new Drain.OneReplica(CoreHarness.key("g"), new BrokerId(2)),
+                            Drain.Action.BEGIN_ALLOWING_DOWNTIME));
             new CoreHarness().deliver(new ControllerEvent.Committed(h.raft.log));
         } finally {
             ofCore.setLevel(null);

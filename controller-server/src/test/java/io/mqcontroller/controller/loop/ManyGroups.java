@@ -134,6 +134,9 @@ final class ManyGroups {
         }
 
         @Override
+        public void transferLeadership(NodeId to) {}
+
+        @Override
         public int commonFormat() {
             return Release.NEWEST_FORMAT;
         }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.ControllerView;
+import io.mqcontroller.controller.api.Drain;
 import io.mqcontroller.controller.api.HandOverReport;
 import io.mqcontroller.controller.api.KnownState;
 import io.mqcontroller.controller.decide.GroupAssessment;
@@ -275,11 +276,9 @@ class PeriodicStatusTest {
                 case 0 ->
                     h.ask(
                             RequestHandler::drain,
-                            new ControllerService.Drain(
-                                    Optional.of(agent.broker.group),
-                                    Optional.of(agent.id()),
-                                    "",
-                                    random.nextBoolean()));
+                            new Drain(
+                                    new Drain.OneReplica(agent.broker.group, agent.id()),
+                                    random.nextBoolean() ? Drain.Action.BEGIN_ALLOWING_DOWNTIME : Drain.Action.END));
                 case 1 ->
                     h.ask(
                             RequestHandler::pauseElections,

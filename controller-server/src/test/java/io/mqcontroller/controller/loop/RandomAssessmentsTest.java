@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.ControllerService.Elected;
+import io.mqcontroller.controller.api.Drain;
 import io.mqcontroller.controller.api.HandOverOrder;
 import io.mqcontroller.controller.api.HandOverReport;
 import io.mqcontroller.controller.api.KnownState;
@@ -268,8 +269,9 @@ class RandomAssessmentsTest {
         void drain(Agent agent) {
             h.ask(
                             RequestHandler::drain,
-                            new ControllerService.Drain(
-                                    Optional.of(CoreHarness.key("g")), Optional.of(agent.id()), "", true))
+                            new Drain(
+                                    new Drain.OneReplica(CoreHarness.key("g"), agent.id()),
+                                    Drain.Action.BEGIN_ALLOWING_DOWNTIME))
                     .value();
         }
 

@@ -2,8 +2,8 @@ package io.mqcontroller.controller.loop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mqcontroller.controller.api.ControllerService.Drain;
 import io.mqcontroller.controller.api.ControllerService.PauseElections;
+import io.mqcontroller.controller.api.Drain;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.status.SurvivalMessages;
@@ -158,7 +158,7 @@ class SurvivingWritesTest {
     @Test
     void aDrainedSlaveTakesOverButAnUnfitOneMayFail() {
         start(2, 1);
-        h.ask(RequestHandler::drain, new Drain(Optional.empty(), Optional.empty(), "10.1.0.2", true))
+        h.ask(RequestHandler::drain, new Drain(new Drain.BrokersOn("10.1.0.2"), Drain.Action.BEGIN_ALLOWING_DOWNTIME))
                 .value();
         assertEquals("YES", writesAfter("CRASH"));
         replicas.get(1).unfit = "its disk is full";

@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /** A {@link io.mqcontroller.server.members.NodeInspector} with fixed answers. */
 final class FakeInspector implements NodeInspector {
@@ -100,6 +101,11 @@ final class FakeInspector implements NodeInspector {
     @Override
     public SortedMap<String, String> configuration() {
         return configuration;
+    }
+
+    @Override
+    public Executor slowWork() {
+        return Runnable::run;
     }
 
     @Override

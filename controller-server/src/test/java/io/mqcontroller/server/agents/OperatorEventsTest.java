@@ -3,11 +3,11 @@ package io.mqcontroller.server.agents;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mqcontroller.controller.api.ConnectionId;
-import io.mqcontroller.controller.api.Drained;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.proto.controller.CleanGroupRequest;
 import io.mqcontroller.proto.controller.ClientFrame;
+import io.mqcontroller.proto.controller.DrainReply;
 import io.mqcontroller.proto.controller.DrainRequest;
 import io.mqcontroller.proto.controller.ElectMasterRequest;
 import io.mqcontroller.proto.controller.Event;
@@ -126,7 +126,7 @@ class OperatorEventsTest {
     void whatIsRefusedOrChangesNothingIsNoEventNorWhatAnAgentDoes() {
         tool.service.next = CompletableFuture.completedFuture(new Reply.Refused<>(Refusal.BAD_REQUEST, "no"));
         tool.call(ELECT.build());
-        tool.service.next = CompletableFuture.completedFuture(new Reply.Done<>(new Drained(List.of(), false)));
+        tool.service.next = CompletableFuture.completedFuture(new Reply.Done<>(DrainReply.getDefaultInstance()));
         tool.call(request()
                 .setDrain(DrainRequest.newBuilder().setMachine("10.0.0.1").setDrained(true))
                 .build());

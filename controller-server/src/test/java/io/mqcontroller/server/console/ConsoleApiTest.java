@@ -8,11 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.TextFormat;
+import io.mqcontroller.controller.api.Drain;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.api.WaitingHost;
 import io.mqcontroller.controller.history.HistoryAmendments;
 import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.jsonviews.Fixture;
+import io.mqcontroller.proto.controller.DrainReply;
 import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.EventKind;
 import io.mqcontroller.proto.controller.GroupStatus;
@@ -244,6 +246,7 @@ class ConsoleApiTest {
 
         assertEquals(json("""
                         {'name':'10.0.0.1','zone':'east','replicas':2,'masters':2,'dead':0,'drained':0,'quorumLost':false,
+                         'mayStop':'unknown','servers':0,'drainedServers':0,
                          'messages':{'yes':2,'no':0,'unknown':0},'writes':{'yes':1,'no':1,'unknown':0}}"""), places.at("/machines/0"));
         assertEquals(json("{'yes':0,'no':0,'unknown':2}"), places.at("/machines/2/writes"));
         assertEquals(1, places.at("/machines/2/dead").asInt());
@@ -264,30 +267,39 @@ class ConsoleApiTest {
     }
 
     @Test
-    void mastersWithoutTheAgentOrASuccessorElsewhereStayInADrain() throws Exception {
-        GroupStatus.Builder unmodified = healthy("b");
-        unmodified.getReplicasBuilder(0).setAgent(false);
-        GroupStatus.Builder crowded = healthy("c");
-        crowded.getReplicasBuilder(1).setAddress("10.0.0.1:10921");
-        crowded.getReplicasBuilder(2).setSwitchoverTarget(false);
-        cluster.show(healthy("a"), unmodified, crowded, healthy("d").setMaster(2));
-
-        JsonNode forecast = browser.get("places?machine=10.0.0.1").data().at("/selected/drain");
-        assertEquals(1, forecast.get("moving").asInt());
-        assertEquals(2, forecast.get("staying").asInt());
+    void aDrainShowsTheLeadersAnswerAndOverridesItOnlyOnRequest() throws Exception {
+        DrainReply rejected = TextFormat.parse("""
+                replicas { group { cluster: 'C' broker_name: 'a' } master: true }
+                replicas { group { cluster: 'C' broker_name: 'b' } master: true hindrance: 'NEEDS_AGENT: no agent' }
+                replicas { group { cluster: 'C' broker_name: 'c' } master: true hindrance: 'NO_OTHER: alone' }
+                controllers { id: 'n0' }
+                stop { verdict: 'NO' obstacles { code: 'QUORUM_LOST' text: 'no majority' } }
+                rejected: true""", DrainReply.class);
+        cluster.service.next = CompletableFuture.completedFuture(new Reply.Done<>(rejected));
+        JsonNode forecast = browser.get("drain-forecast?machine=10.0.0.1").data();
         assertEquals(
-                List.of("MASTER_WITHOUT_AGENT", "NO_SUCCESSOR"),
+                json("{'code':'QUORUM_LOST','values':{},'causes':[],'text':'no majority'}"),
+                forecast.at("/stop/obstacles/0"));
+        assertEquals(1, forecast.get("moving").asInt());
+        assertEquals(
+                List.of("SWITCHOVER_NEEDS_AGENT", "NO_SUCCESSOR"),
                 forecast.get("stay").findValuesAsString("code"));
 
-        // The fake controller drains the master of the group b.
         browser.signIn("", "correct-horse");
+        cluster.service.next = CompletableFuture.completedFuture(new Reply.Done<>(rejected));
+        assertEquals("409 MAY_NOT_STOP", browser.post("drain", MACHINE).outcome());
+        cluster.service.next = CompletableFuture.completedFuture(
+                new Reply.Done<>(rejected.toBuilder().setRejected(false).build()));
         assertEquals(
-                json("{'replicas':'1','moving':'0','staying':'1'}"),
-                browser.post("drain", MACHINE).data().get("values"));
-        cluster.show(healthy("b"));
+                json("{'replicas':'3','moving':'1','staying':'2'}"),
+                browser.post("drain", "{'machine':'10.0.0.1','allowDowntime':true}")
+                        .data()
+                        .get("values"));
         assertEquals(
-                json("{'replicas':'1','moving':'1','staying':'0'}"),
-                browser.post("drain", MACHINE).data().get("values"));
+                List.of(Drain.Action.FORECAST, Drain.Action.BEGIN, Drain.Action.BEGIN_ALLOWING_DOWNTIME),
+                cluster.service.calls.stream()
+                        .map(call -> ((Drain) call).action())
+                        .toList());
     }
 
     @ParameterizedTest

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.controller.api.ControllerService.Drain;
 import io.mqcontroller.controller.api.ControllerService.ElectMaster;
 import io.mqcontroller.controller.api.ControllerService.SwitchOver;
+import io.mqcontroller.controller.api.Drain;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.proto.controller.GroupsReply;
@@ -87,7 +87,7 @@ class SignInTest {
         assertEquals(200, post("/api/v1/drain", REPLICA, cookie).statusCode());
         assertEquals(200, post("/api/v1/undrain", REPLICA, cookie).statusCode());
         Drain undrain = (Drain) cluster.service.calls.get(2);
-        assertFalse(undrain.drained());
+        assertEquals(Drain.Action.END, undrain.action());
 
         send(request("/api/v1/session", cookie).DELETE());
         assertEquals(401, post("/api/v1/switch-over", REPLICA, cookie).statusCode());
@@ -174,7 +174,7 @@ class SignInTest {
         HttpResponse<String> drained = post("/api/v1/drain", "{\"machine\":\"10.0.0.1\"}", cookie);
         assertEquals("DRAINED", Browser.json(drained.body()).at("/data/code").asString());
         Drain asked = (Drain) cluster.service.calls.get(0);
-        assertEquals("10.0.0.1", asked.machine());
+        assertEquals(new Drain(new Drain.WholeMachine("10.0.0.1"), Drain.Action.BEGIN), asked);
         assertTrue(cluster.service.author.startsWith("127.0.0.1:"), cluster.service.author);
 
         assertEquals(

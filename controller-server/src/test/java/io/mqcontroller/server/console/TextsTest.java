@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.decide.RiskKind;
+import io.mqcontroller.controller.decide.StopReason;
 import io.mqcontroller.controller.history.EventCause;
 import io.mqcontroller.controller.history.FailoverLosses;
 import io.mqcontroller.controller.history.OperatorAction;
@@ -80,6 +81,7 @@ class TextsTest {
         codes.put("REPLICA", names(ProblemWords.Mention.values()));
         codes.put("RISK", names(RiskKind.values()));
         codes.put("STEP", names(StepKind.values()));
+        codes.put("STOP", names(StopReason.values()));
         codes.put("UNFIT", names(Unfitness.Code.values()));
         codes.put("WHY", names(Why.values()));
         // These two risks have no remedy, and the page words these two headlines itself.

@@ -1,9 +1,10 @@
 package io.mqcontroller.server.remoting;
 
 import io.mqcontroller.controller.api.AssessedView;
+import io.mqcontroller.controller.api.ClusterSurvey;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerService;
-import io.mqcontroller.controller.api.Drained;
+import io.mqcontroller.controller.api.Drain;
 import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.api.LeaseAnswer;
 import io.mqcontroller.controller.api.LogOrder;
@@ -27,6 +28,8 @@ import io.mqcontroller.controller.status.StateMessages;
 import io.mqcontroller.proto.controller.BrokerSettingsChangeReply;
 import io.mqcontroller.proto.controller.BrokerSettingsReply;
 import io.mqcontroller.proto.controller.CentralSettingsReply;
+import io.mqcontroller.proto.controller.DrainReply;
+import io.mqcontroller.proto.controller.DrainedReplica;
 import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.GroupStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
@@ -59,6 +62,8 @@ public final class FakeControllerService implements ControllerService {
 
     /** When set, every call gets this stage instead. */
     public volatile CompletionStage<?> next;
+
+    public volatile Reply<ClusterSurvey> survey = new Reply.NotLeader<>(Optional.empty());
 
     public volatile ConnectionId agentConnection = new ConnectionId(1);
 
@@ -196,10 +201,23 @@ public final class FakeControllerService implements ControllerService {
     }
 
     @Override
-    public CompletionStage<Reply<Drained>> drain(Drain request) {
+    public CompletionStage<Reply<DrainReply>> drain(Drain request) {
         return answer(
                 request,
-                new Drained(List.of(new Drained.One(KEY, new BrokerId(1), "127.0.0.1:10911", true, true, "")), true));
+                DrainReply.newBuilder()
+                        .setChanged(true)
+                        .addReplicas(DrainedReplica.newBuilder()
+                                .setGroup(StateMessages.of(KEY))
+                                .setBrokerId(1)
+                                .setAddress("127.0.0.1:10911")
+                                .setDrained(true)
+                                .setMaster(true))
+                        .build());
+    }
+
+    @Override
+    public CompletionStage<Reply<ClusterSurvey>> survey(boolean fresh) {
+        return CompletableFuture.completedFuture(survey);
     }
 
     @Override

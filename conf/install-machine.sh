@@ -539,6 +539,7 @@ main() {
     exec 9> /run/mqcontroller-install.lock
     flock --nonblock 9 || fail 4 "another run is installing this machine; wait until it has finished"
     trap 'rm -rf "$scratch"' EXIT
+    trap 'fail 1 "interrupted; repeat the command"' HUP INT TERM
     rm -rf "$scratch"
     mkdir -m 700 "$scratch"
 

@@ -7,6 +7,7 @@ import static io.mqcontroller.wire.tls.CertificateFolder.SETTINGS;
 
 import io.mqcontroller.controller.config.ControllerConfig;
 import io.mqcontroller.wire.client.CallException;
+import io.mqcontroller.wire.client.ExitCode;
 import io.mqcontroller.wire.tls.CertificateFolder;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -55,10 +56,25 @@ final class MachineDirectories {
         }
     }
 
-    MachineDirectories(Path out, CertificateFolder folder, Layout layout) throws IOException {
+    MachineDirectories(Path out, CertificateFolder folder, Layout layout) throws IOException, CallException {
         this.out = out;
         this.folder = folder;
         this.layout = layout;
+        for (List<Service> services : layout.services().values()) {
+            for (Service service : services) {
+                checkPaths(service.holder());
+            }
+        }
+    }
+
+    /** An update keeps each {@code tls.properties}, which may have been written for another {@code --install-dir}. */
+    private void checkPaths(String holder) throws IOException, CallException {
+        if (!folder.read(holder, SETTINGS).orElse(INSTALLED + "/").contains(INSTALLED + "/")) {
+            throw new CallException(
+                    ExitCode.PRECONDITION,
+                    out.resolve(holder).resolve(SETTINGS) + " does not name its files in " + INSTALLED.resolve(holder)
+                            + ", where the script installs them; correct its paths");
+        }
     }
 
     /** Returns the directories. */

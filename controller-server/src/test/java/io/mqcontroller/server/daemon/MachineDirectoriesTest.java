@@ -183,6 +183,18 @@ class MachineDirectoriesTest {
         assertRejected(run("init", PEERS, THREE, "--install-dir=/etc/other"), "omit --install-dir");
     }
 
+    @Test
+    void filesForAnotherInstallDirectoryAreRejected() throws IOException {
+        succeed("init", PEERS, THREE);
+        Path settings = secured.resolve("namesrv/tls.properties");
+        Files.writeString(settings, Files.readString(settings).replace("/etc/mqcontroller/", "/srv/tls/"));
+
+        MqctlRun update = run("update", PEERS, THREE);
+
+        assertEquals(4, update.exitCode(), update.text());
+        assertTrue(update.text().contains("correct its paths"), update.text());
+    }
+
     private void assertRejected(MqctlRun run, String expected) {
         assertEquals(2, run.exitCode(), run.text());
         assertTrue(run.text().contains(expected), run.text());

@@ -43,6 +43,7 @@ class InstallScriptIT {
         restore();
         reportFailedStart();
         setUpTheWorkstation();
+        finishInterruptedRuns();
     }
 
     private void prepare() {
@@ -162,6 +163,20 @@ class InstallScriptIT {
         run("secured/workstations/admin/install");
         site.run(HOST, "mqadmin topicList", "^10.0.0.1:9876;10.0.0.2:9876;10.0.0.3:9876 topicList$");
         run("cmp secured/operator-admin/tools.yml /opt/rocketmq/conf/tools.yml");
+    }
+
+    /** Each run dies of a closed pipe when it announces its third change. */
+    private void finishInterruptedRuns() {
+        site.run("10.0.0.2", """
+                from=$SITE/10.0.0.1/home
+                install() { $from/secured/machines/10.0.0.2/install $from/second.tar.gz $from/rocketmq.zip; }
+                for run in $(seq 20); do [[ $(install | head -n 2) ]] || break; done
+                changes=$(install)
+                [[ $run -gt 3 && ! $changes ]]
+                diff -r $from/secured/machines/10.0.0.2/files /etc/mqcontroller
+                systemctl is-enabled mqnamesrv
+                ss -Hltn sport = :9876
+                """, "LISTEN");
     }
 
     private void generate(String options) {

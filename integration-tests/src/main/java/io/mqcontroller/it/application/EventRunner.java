@@ -136,7 +136,7 @@ public final class EventRunner {
     private void drainMaster() {
         String group = "--group=" + servers.groupName();
         String id = "--id=" + servers.master().id().orElseThrow();
-        changeRole(() -> cluster.mqctl("drain", group, id, "--wait"));
+        changeRole(() -> cluster.mqctl("drain", group, id, "--wait", "--settle=1ms"));
         cluster.mqctl("undrain", group, id);
     }
 

@@ -219,7 +219,8 @@ enum IncidentKind {
     }),
     MACHINE_DRAINED(Lane.BROKERS, (cluster, incident) -> {
         String machine = cluster.master(incident.group()).host().address();
-        cluster.operate("drain", "--machine", machine);
+        // The campaign stops no drained machine on purpose, and wants drains beside other faults too.
+        cluster.operate("drain", "--machine", machine, "--allow-downtime");
         return () -> cluster.mqctl("undrain", "--machine", machine);
     }),
 

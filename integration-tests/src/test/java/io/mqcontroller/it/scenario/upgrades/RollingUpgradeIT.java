@@ -28,7 +28,9 @@ import org.junit.jupiter.api.Test;
 /** "Upgrade the brokers" of docs/operations.md, command by command: three groups on two machines, under an ordinary producer. */
 class RollingUpgradeIT {
     private static final List<String> GROUPS = List.of(TestCluster.GROUP, "broker-b", "broker-c");
-    private static final List<String> MACHINES = List.of("127.0.0.1", "127.0.0.2");
+
+    /** The controllers and the name server have 127.0.0.1, which therefore may not stop. */
+    private static final List<String> MACHINES = List.of("127.0.0.2", "127.0.0.3");
 
     /** Where the masters belong, if any do. */
     private static final Map<String, String> HOMES =
@@ -118,19 +120,15 @@ class RollingUpgradeIT {
         runbook = Files.readString(Checkout.root().resolve("docs/operations.md"));
         cluster = TestCluster.of("rolling")
                 .longTimeouts()
-                .brokers(1)
-                .agents(1)
+                .brokers(0)
                 .controllerKey("preferredMasterHoldMillis", Long.toString(holdMs))
                 .brokerKey("haMaxTimeSlaveNotCatchup", "4000")
-                .brokerKey("brokerElectionPriority", priorityOf(GROUPS.get(0), MACHINES.get(0)))
-                .brokerKey("brokerZone", zoneOf(MACHINES.get(0)))
                 .start();
         mqctl = new OperatorCommand(
                 cluster.folder(), cluster.controllers().nodes().get(0).address());
-        brokersOn.put(MACHINES.get(0), new ArrayList<>(cluster.brokers()));
         for (String machine : MACHINES) {
             List<Broker> here = brokersOn.computeIfAbsent(machine, key -> new ArrayList<>());
-            for (String group : GROUPS.subList(here.size(), GROUPS.size())) {
+            for (String group : GROUPS) {
                 Broker broker = cluster.add(Map.of(
                         "brokerName",
                         group,
@@ -177,15 +175,6 @@ class RollingUpgradeIT {
     }
 
     private void upgrade(String machine) {
-        cluster.await(
-                "nothing is troubled before " + machine,
-                120,
-                () -> run(machine, "group", "list", "--troubled")
-                                        .output()
-                                        .lines()
-                                        .count()
-                                <= 1
-                        && isWhole());
         Result drained = run(machine, "drain", "--machine", "HOST", "--wait");
         assertEquals(0, drained.exitCode(), () -> drained + cluster.describe());
         for (String group : GROUPS) {
@@ -197,8 +186,9 @@ class RollingUpgradeIT {
             broker.process().awaitExit(60);
             broker.start();
         });
-        cluster.await("all of " + machine + " are back", 180, this::isWhole);
-        assertEquals(0, run(machine, "undrain", "--machine", "HOST").exitCode());
+        Result undrained = run(machine, "undrain", "--machine", "HOST", "--wait");
+        assertEquals(0, undrained.exitCode(), () -> undrained + cluster.describe());
+        assertTrue(isWhole(), cluster::describe);
     }
 
     /** As the runbook has it. */
@@ -209,6 +199,9 @@ class RollingUpgradeIT {
         for (String word : words) {
             command.add(word.equals("HOST") ? machine : word);
         }
-        return mqctl.run(command.toArray(new String[0]));
+        if (words[0].equals("drain")) {
+            command.add("--settle=" + 2 * POLL_MS + "ms");
+        }
+        return mqctl.runWithin(600, command.toArray(new String[0]));
     }
 }

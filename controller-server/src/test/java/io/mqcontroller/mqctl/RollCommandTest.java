@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -121,6 +122,21 @@ class RollCommandTest {
         roll(1, "-", "--yes --parallel 9 --resume --wait 1ms", "broker 2 of C/broker-b has not restarted");
         Files.createDirectory(folder.resolve("h5"));
         roll(0, "-", "--yes --parallel 9 --resume", "restart h3, h6 now");
+    }
+
+    @Test
+    void aStepWaitsForTheNewLeaderThatItsFirstDrainHasCaused() {
+        leader.addGroup("broker-b", "h4", "h5", "h6");
+        AtomicInteger forecasts = new AtomicInteger();
+        beforeRequest = request -> {
+            leader.alsoSelected.clear();
+            if (request.getOperator().getDrainForecast().getMachine().equals("h5")
+                    && forecasts.incrementAndGet() == 2) {
+                leader.alsoSelected.getStopBuilder().addObstaclesBuilder().setCode("LIVENESS_UNKNOWN");
+            }
+        };
+        roll(0, "-", "--yes --parallel 2", "restart h2, h5 now");
+        assertEquals(3, forecasts.get(), "before the roll, undecided, and accepted");
     }
 
     @Test

@@ -115,8 +115,8 @@ final class BrokerTarget implements RollTarget {
     }
 
     /**
-     * The command may reboot the machine, so a roll drains all of it. The exceptions are the machines with one of fewer than three voters,
-     * or with the only name server. The cluster never survives their stop, and yet their brokers must be able to restart.
+     * The command may reboot the machine, so a roll drains all of it. The exceptions are machines with half of the voters or more, or with
+     * all name servers. The cluster never survives their stop, and yet their brokers must be able to restart.
      */
     private static Predicate<String> brokersOnly(Controllers controllers) throws CallException {
         List<MachineStatus> machines;
@@ -132,8 +132,8 @@ final class BrokerTarget implements RollTarget {
         int nameServers =
                 machines.stream().mapToInt(MachineStatus::getNameServersCount).sum();
         return machines.stream()
-                .filter(machine ->
-                        (voters < 3 && voters(machine) > 0) || (nameServers == 1 && machine.getNameServersCount() > 0))
+                .filter(machine -> (voters > 0 && 2 * voters(machine) >= voters)
+                        || (nameServers > 0 && machine.getNameServersCount() == nameServers))
                 .map(machine -> machine.getName().toLowerCase(Locale.ROOT))
                 .collect(Collectors.toSet())::contains;
     }
@@ -227,7 +227,7 @@ final class BrokerTarget implements RollTarget {
         StopAnswer answer = rejection.getStop();
         if (answer.getMoreObstacles() > 0
                 || !answer.getObstaclesList().stream()
-                        .allMatch(obstacle -> obstacle.getCode().equals("WRITES_STOP"))) {
+                        .allMatch(obstacle -> obstacle.getCode().startsWith("WRITES_"))) {
             return false;
         }
         Set<GroupName> closed = groups().stream()

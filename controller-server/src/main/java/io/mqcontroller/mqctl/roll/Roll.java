@@ -9,6 +9,7 @@ import io.mqcontroller.mqctl.machine.StopText;
 import io.mqcontroller.proto.controller.DrainReply;
 import io.mqcontroller.proto.controller.DrainedController;
 import io.mqcontroller.proto.controller.DrainedReplica;
+import io.mqcontroller.proto.controller.StopFinding;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.ExitCode;
@@ -123,6 +124,11 @@ final class Roll {
         boolean first = plan.step().isEmpty();
         DrainReply forecast = target.client().forecast();
         boolean override = first && (options.allowDowntime() || (forecast.getRejected() && target.overrides(forecast)));
+        if (!override && has(forecast.getStop().getObstaclesList(), "LIVENESS_UNKNOWN")) {
+            // A drain of this step may have moved the leadership. The new leader would reject every other candidate for
+            // a moment.
+            throw new CallException(ExitCode.UNAVAILABLE, StopText.mayNotStop(target.name(), forecast.getStop()));
+        }
         if (!progress.isUnfinished(target)) {
             if (isAnyDrained(forecast)) {
                 return Optional.of(target.name() + " is already drained; finish that maintenance, and undrain it");
@@ -150,9 +156,11 @@ final class Roll {
 
     /** A 0.7.0 leader has no rule, and beside a 0.7.0 member the leader cannot record the drain of a controller or a name server. */
     private static boolean isCheckedAgainstOthers(DrainReply forecast) {
-        return StopText.isYes(forecast.getStop())
-                && forecast.getStop().getWarningsList().stream()
-                        .noneMatch(warning -> warning.getCode().equals("NOT_RECORDED"));
+        return StopText.isYes(forecast.getStop()) && !has(forecast.getStop().getWarningsList(), "NOT_RECORDED");
+    }
+
+    private static boolean has(List<StopFinding> findings, String code) {
+        return findings.stream().anyMatch(finding -> finding.getCode().equals(code));
     }
 
     static String objection(RollTarget target, DrainReply rejection) {

@@ -32,8 +32,8 @@ class RebuildRequestsTest {
             "config/topics.json.bak",
             "consumequeue/t/0/x",
             "epochFileCheckpoint");
-    private static final List<String> KEPT =
-            List.of("broker.conf", "brokerIdentity", "config/users/x", "cut-off/tail/x", "set-aside-1/x");
+    private static final List<String> KEPT = List.of(
+            "broker.conf", "brokerIdentity", "centralSettings", "config/users/x", "cut-off/tail/x", "set-aside-1/x");
 
     private final Path root;
     private final Properties config = new Properties();

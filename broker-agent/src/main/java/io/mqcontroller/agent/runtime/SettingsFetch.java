@@ -30,7 +30,7 @@ public final class SettingsFetch {
     private final Map<String, Call> calls = new HashMap<>();
     private boolean lookedUp;
     private boolean ended;
-    private @Nullable ServerFrame ofLeader;
+    private @Nullable ServerFrame decisive;
 
     private SettingsFetch(Controllers controllers, ControllerAccess access, CentralSettingsRequest request) {
         this.controllers = controllers;
@@ -78,22 +78,20 @@ public final class SettingsFetch {
     }
 
     private synchronized boolean isOver() {
-        return ofLeader != null || (lookedUp && calls.values().stream().allMatch(call -> call.over));
+        return decisive != null || (lookedUp && calls.values().stream().allMatch(call -> call.over));
     }
 
     private synchronized Optional<ServerFrame> end() {
         ended = true;
         calls.values().forEach(call -> call.connection.close());
-        return Optional.ofNullable(ofLeader);
+        return Optional.ofNullable(decisive);
     }
 
     private synchronized void onResponse(Call call, ServerFrame response) {
         StatusCode code = response.getStatus().getCode();
-        // A leader of 0.7.0 does not know the request, and no other controller can do better.
-        if (code == StatusCode.OK
-                || (code == StatusCode.UNSUPPORTED
-                        && response.getLeader().getNodeId().equals(call.node))) {
-            ofLeader = response;
+        // No setting can be changed while a controller of 0.7.0, which does not know the request, is a member.
+        if (code == StatusCode.OK || code == StatusCode.UNSUPPORTED) {
+            decisive = response;
         } else {
             dial(response.getLeader().getAddress());
         }
@@ -102,7 +100,6 @@ public final class SettingsFetch {
 
     private final class Call implements ControllerConnection.Listener {
         private final ControllerConnection connection;
-        private volatile String node = "";
         private volatile boolean over;
 
         Call(String address) {
@@ -111,7 +108,6 @@ public final class SettingsFetch {
 
         @Override
         public void greeted(ServerFrame hello) {
-            node = hello.getHello().getNodeId();
             connection.send(request);
         }
 

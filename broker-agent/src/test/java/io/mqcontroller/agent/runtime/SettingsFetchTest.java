@@ -45,7 +45,7 @@ class SettingsFetchTest {
     }
 
     @Test
-    void anOlderLeaderEndsTheWaitForAHungController() {
+    void anOlderControllerEndsTheWaitForAHungController() {
         first.answer(false);
 
         assertEquals(NOTHING, fetch(first.address() + ";" + second.address(), NEVER_MS));

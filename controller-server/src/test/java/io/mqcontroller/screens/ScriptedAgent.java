@@ -165,6 +165,11 @@ final class ScriptedAgent extends ScriptedBroker {
         ServerFrame reply = connection.call(request);
         if (reply.hasHeartbeat()) {
             known = reply.getHeartbeat().getGroup();
+            if (reply.getHeartbeat().hasSettings()) {
+                reports.getStatusBuilder()
+                        .getSettingsBuilder()
+                        .setRevision(reply.getHeartbeat().getSettings().getRevision());
+            }
         } else if (reply.getStatus().getCode() == StatusCode.NOT_LEADER) {
             disconnect();
         }

@@ -29,6 +29,7 @@ import org.jspecify.annotations.NullMarked;
 final class SettingHazards {
     private static final int MAX_TEXTS = 20;
     private static final int MAX_NAMED_GROUPS = 3;
+    private static final String RETENTION = "fileReservedTime";
     private static final String UNREPLICATED = "a failover can lose or repeat messages";
     private static final String SKIPS = "the broker skips messages that it fails to deliver";
 
@@ -66,7 +67,7 @@ final class SettingHazards {
 
     private static final List<Level> LEVELS = List.of(
             new Level(
-                    "fileReservedTime",
+                    RETENTION,
                     0,
                     DurabilitySettings::getFileReservedHours,
                     "older messages are deleted, also unconsumed ones"),
@@ -120,12 +121,33 @@ final class SettingHazards {
     void checkGroup(BrokerGroup group, List<AgentStatus> agents) {
         SettingsScope scope = SettingsScope.of(group.key());
         for (Level rule : levels) {
+            Optional<String> old = value(before, scope, rule.key());
             Optional<String> now = value(after, scope, rule.key());
-            boolean covered = group.replicas().values().stream().anyMatch(Replica::agent);
-            if (covered && now.isPresent() && !now.equals(value(before, scope, rule.key()))) {
-                int wanted = Integer.parseInt(now.get());
-                weakening(rule, wanted, agents).ifPresent(text -> add(text, group));
-                stoppage(rule, wanted, group).ifPresent(text -> add(text, group));
+            if (now.isEmpty()
+                    || now.equals(old)
+                    || group.replicas().values().stream().noneMatch(Replica::agent)) {
+                continue;
+            }
+            int wanted = Integer.parseInt(now.get());
+            OptionalInt highest = agents.stream()
+                    .filter(AgentStatus::hasDurability)
+                    .map(AgentStatus::getDurability)
+                    .mapToInt(rule.reported())
+                    .max();
+            if (highest.isPresent() && wanted < highest.getAsInt()) {
+                add(falls(rule, highest.getAsInt(), wanted), group);
+            } else if (highest.isEmpty() && old.isEmpty()) {
+                add(
+                        "no replica has reported its " + rule.key() + "; if it is above " + wanted + ", " + rule.harm(),
+                        group);
+            }
+            if (!rule.key().equals(RETENTION)) {
+                checkEnoughReplicas(rule.key(), wanted, group);
+            } else if (old.isEmpty()
+                    && agents.stream().anyMatch(agent -> agent.getHealth().hasRetentionHold())) {
+                add(
+                        "a replica keeps expired files now, and with an explicit fileReservedTime it no longer keeps them for consumers",
+                        group);
             }
         }
     }
@@ -138,26 +160,14 @@ final class SettingHazards {
                 group);
     }
 
-    private static Optional<String> weakening(Level rule, int wanted, List<AgentStatus> agents) {
-        OptionalInt highest = agents.stream()
-                .filter(AgentStatus::hasDurability)
-                .map(AgentStatus::getDurability)
-                .mapToInt(rule.reported())
-                .max();
-        if (highest.isEmpty()) {
-            return Optional.of(
-                    "no replica has reported its " + rule.key() + "; if it is above " + wanted + ", " + rule.harm());
-        }
-        return wanted < highest.getAsInt() ? Optional.of(falls(rule, highest.getAsInt(), wanted)) : Optional.empty();
-    }
-
-    private static Optional<String> stoppage(Level rule, int wanted, BrokerGroup group) {
+    private void checkEnoughReplicas(String key, int wanted, BrokerGroup group) {
         int inSync = Math.max(1, group.syncStateSet().members().size());
-        if (rule.key().equals("fileReservedTime") || wanted <= inSync) {
-            return Optional.empty();
+        if (wanted > inSync) {
+            add(
+                    key + " = " + wanted + " exceeds the number of replicas in sync, which is " + inSync
+                            + ", so sends fail" + (key.equals("inSyncReplicas") ? " without all-ack" : ""),
+                    group);
         }
-        return Optional.of(rule.key() + " = " + wanted + " exceeds the number of replicas in sync, which is " + inSync
-                + ", so sends fail" + (rule.key().equals("inSyncReplicas") ? " without all-ack" : ""));
     }
 
     private static String falls(Level rule, int from, int to) {

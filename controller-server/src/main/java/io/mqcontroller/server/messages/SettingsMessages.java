@@ -49,7 +49,7 @@ public final class SettingsMessages {
                     request.getNewScope(),
                     new ChangeSettings.Change(values(request), MessageBounds.printable(author), proof, mode));
         } catch (IllegalArgumentException e) {
-            throw new BadRequestException(e.getMessage() + "; nothing was changed");
+            throw new BadRequestException("nothing was changed: " + e.getMessage());
         }
     }
 

@@ -14,6 +14,7 @@ import io.mqcontroller.controller.state.BrokerSettings;
 import io.mqcontroller.controller.state.Lifecycle;
 import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.controller.state.SettingsScope;
+import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.BrokerSettingsChangeReply;
 import io.mqcontroller.proto.controller.CentralSettings;
 import io.mqcontroller.proto.controller.Event;
@@ -21,12 +22,18 @@ import io.mqcontroller.proto.controller.EventKind;
 import io.mqcontroller.proto.controller.RejectedSetting;
 import io.mqcontroller.proto.controller.Risk;
 import io.mqcontroller.proto.controller.SettingsReport;
+import io.mqcontroller.shared.broker.KeyClass;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -214,6 +221,30 @@ class BrokerSettingsTest {
 
         agents.start("silent", 1);
         assertTrue(hazards(CLUSTER, "fileReservedTime=96").matches("no replica has reported .*\\(silent\\)"));
+    }
+
+    @Test
+    void aLongerRetentionIsHazardousWhileAReplicaKeepsExpiredFiles() {
+        AgentStatus.Builder holding = first.status.toBuilder();
+        holding.getHealthBuilder().getRetentionHoldBuilder().setBytes(1);
+        first.status = holding.build();
+        first.beat().value();
+
+        assertTrue(hazards(CLUSTER, "fileReservedTime=96").contains("no longer keeps them for consumers"));
+    }
+
+    @Test
+    void everyKeyOfTheClassGuaranteeHasAHazardousValue() throws IOException {
+        String table;
+        try (InputStream in = Objects.requireNonNull(KeyClass.class.getResourceAsStream("key-classes.txt"))) {
+            table = new String(in.readAllBytes(), StandardCharsets.US_ASCII);
+        }
+        List<String> keys = Stream.of(table.split("\\s+"))
+                .filter(word -> KeyClass.of(word).equals(Optional.of(KeyClass.GUARANTEE)))
+                .toList();
+        assertFalse(keys.isEmpty());
+        keys.forEach(key ->
+                assertFalse((hazards(CLUSTER, key + "=true") + hazards(CLUSTER, key + "=false")).isEmpty(), key));
     }
 
     @Test

@@ -24,6 +24,7 @@ import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.AlterSyncStateSetRequest;
 import io.mqcontroller.proto.controller.ApplyBrokerIdRequest;
 import io.mqcontroller.proto.controller.BrokerEndedRequest;
+import io.mqcontroller.proto.controller.CentralSettingsRequest;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ClientHello;
 import io.mqcontroller.proto.controller.ClusterRequest;
@@ -351,6 +352,9 @@ class AgentConnectionTest {
                         .build(),
                 request()
                         .setStarting(StartingBroker.newBuilder().setGroup(GROUP).setAddress("10.0.0.9:10911"))
+                        .build(),
+                request()
+                        .setCentralSettings(CentralSettingsRequest.newBuilder().setGroup(GROUP))
                         .build());
     }
 
@@ -372,7 +376,7 @@ class AgentConnectionTest {
         // Its response follows a push: see lostCallsArePushedToTheSuccessor.
         served.add(ClientFrame.KindCase.LOST_CALLS);
         assertEquals(EnumSet.allOf(ClientFrame.KindCase.class), served);
-        assertEquals(11, agent.service.calls.size());
+        assertEquals(12, agent.service.calls.size());
         ControllerService.Register register = (ControllerService.Register) agent.service.calls.get(2);
         assertTrue(register.agent());
     }

@@ -1,6 +1,7 @@
 package io.mqcontroller.it.scenario.upgrades;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
@@ -11,7 +12,9 @@ import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.process.Product;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -66,6 +69,45 @@ class MixedControllersIT {
             last.process().terminate(30);
             start(cluster, last, Product.underTest());
             Verification.assertSameStates(mqctl);
+        }
+    }
+
+    /** The first roll is led by the previous release, which has no rule for drains, and the second one by this release. */
+    @Test
+    void aRollUpgradesTheControllersAndLeavesNoneDrained() throws IOException {
+        try (TestCluster cluster =
+                TestCluster.of("rolled-controllers").brokers(0).longTimeouts().prepare()) {
+            ControllerCluster controllers = cluster.controllers();
+            OperatorCommand mqctl = new OperatorCommand(cluster.folder(), controllers.addresses());
+            controllers.nodes().forEach(node -> node.use(Product.previous()));
+            controllers.startAll();
+            cluster.await("all controllers are ready", 60, controllers::isReady);
+            for (int round = 0; round < 2; round++) {
+                ControllerNode leader = controllers.awaitLeader();
+                List<ControllerNode> restarted = new ArrayList<>();
+                for (int step = 0; step <= controllers.nodes().size(); step++) {
+                    OperatorCommand.Result result = mqctl.runWithin(
+                            300,
+                            ("roll --controllers --exec=- --yes --timeout=30s --state=roll "
+                                            + (step == 0 ? "--start-over" : "--resume"))
+                                    .split(" "));
+                    assertSucceeds(result);
+                    for (ControllerNode node : controllers.nodes()) {
+                        if (result.errors().contains(node.id() + ": draining")) {
+                            node.process().terminate(30);
+                            start(cluster, node, Product.underTest());
+                            restarted.add(node);
+                        }
+                    }
+                }
+                assertEquals(controllers.nodes().size(), Set.copyOf(restarted).size());
+                assertEquals(leader, restarted.getLast());
+            }
+            OperatorCommand.Result machines = mqctl.run("machines", "-o", "json");
+            assertSucceeds(machines);
+            assertFalse(machines.output().contains("\"drained\" : true"), machines::toString);
+            OperatorCommand.Result all = mqctl.run("drain", "--machine", "127.0.0.1");
+            assertTrue(all.exitCode() == 4 && all.errors().contains("lose their majority"), all::toString);
         }
     }
 

@@ -199,18 +199,13 @@ class DrainCommandTest {
         group.getReplicasBuilder(1).setDrained(true).setConnectedToMaster(false);
         leader.alsoSelected.addControllersBuilder().setId("n1");
         leader.alsoSelected.addNameServersBuilder().setAddress("h2:9876");
-        group.getReplicasBuilder(0)
-                .getHealthBuilder()
-                .addFailedChecksBuilder()
-                .setAddress("h2:9876")
-                .setReason("refused");
         ctl.expect(1, "undrain --machine h2 --wait 1ms", "the controller n1 is down", "it stays drained");
         leader.alsoSelected.getControllersBuilder(0).setAvailable(true);
         ctl.expect(1, "undrain --machine h2 --wait 1ms", "replica 2 is not connected");
         group.getReplicasBuilder(1).setConnectedToMaster(true);
-        ctl.expect(1, "undrain --machine h2 --wait 1ms", "the name server h2:9876 fails its check: refused");
+        ctl.expect(1, "undrain --machine h2 --wait 1ms", "the name server h2:9876 is down");
         assertEquals(List.of(), leader.undrained);
-        group.getReplicasBuilder(0).clearHealth();
+        leader.alsoSelected.getNameServersBuilder(0).setAvailable(true);
         ctl.expect(0, "undrain --machine h2 --wait", "undrained: controller n1", "h2 has recovered");
         assertEquals(List.of("h2"), leader.undrained);
     }

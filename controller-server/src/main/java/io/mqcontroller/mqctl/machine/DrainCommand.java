@@ -61,7 +61,7 @@ public final class DrainCommand extends SessionCommand {
     public Integer call() throws CallException {
         DrainClient client = selection.client(session().controllers());
         if (dryRun) {
-            reply = client.decided(client::forecast);
+            reply = allowDowntime ? client.forecast() : client.decided(client::forecast);
             session().print(DrainReports.forecast(reply, allowDowntime));
             return (DrainReports.isPossible(reply, allowDowntime) ? ExitCode.OK : ExitCode.PRECONDITION).number();
         }

@@ -68,7 +68,7 @@ public final class MachinesCommand extends SessionCommand {
                     Cell.text(machine.getZone()),
                     Cell.text(brokers(machine)),
                     list(machine.getControllersList().stream().map(MachinesCommand::describe)),
-                    list(machine.getNameServersList().stream().map(DrainedNameServer::getAddress)),
+                    list(machine.getNameServersList().stream().map(MachinesCommand::describe)),
                     drained(machine),
                     verdict(machine.getStop()));
         }
@@ -128,6 +128,10 @@ public final class MachinesCommand extends SessionCommand {
                 + mark(controller.getAvailable(), controller.getLeads() ? "leader" : "", !controller.getVotes());
     }
 
+    private static String describe(DrainedNameServer server) {
+        return server.getAddress() + mark(server.getAvailable(), "", false);
+    }
+
     private static String mark(boolean up, String role, boolean learner) {
         String mark = !up ? "down" : learner ? "learner" : role;
         return mark.isEmpty() ? "" : " (" + mark + ")";
@@ -173,8 +177,13 @@ public final class MachinesCommand extends SessionCommand {
                                 .toList(),
                 "nameServers",
                         machine.getNameServersList().stream()
-                                .map(server ->
-                                        Report.object("address", server.getAddress(), "drained", server.getDrained()))
+                                .map(server -> Report.object(
+                                        "address",
+                                        server.getAddress(),
+                                        "available",
+                                        server.getAvailable(),
+                                        "drained",
+                                        server.getDrained()))
                                 .toList());
     }
 

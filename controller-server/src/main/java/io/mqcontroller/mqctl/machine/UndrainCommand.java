@@ -7,9 +7,7 @@ import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.proto.controller.DrainReply;
-import io.mqcontroller.proto.controller.DrainedNameServer;
 import io.mqcontroller.proto.controller.GroupStatus;
-import io.mqcontroller.proto.controller.ReplicaStatus;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
 import java.time.Duration;
@@ -67,21 +65,9 @@ public final class UndrainCommand extends SessionCommand {
                 .map(controller -> "the controller " + controller.getId() + " is down, or has not caught up")
                 .findFirst()
                 .or(() -> Replicas.of(selected).whyNotRecovered(groups))
-                .or(() -> failedNameServer(selected, groups));
-    }
-
-    /** The agents check that each name server has the route of their group. */
-    private static Optional<String> failedNameServer(DrainReply selected, List<GroupStatus> groups) {
-        List<String> addresses = selected.getNameServersList().stream()
-                .map(DrainedNameServer::getAddress)
-                .toList();
-        return groups.stream()
-                .flatMap(group -> group.getReplicasList().stream())
-                .filter(ReplicaStatus::getAlive)
-                .flatMap(replica -> replica.getHealth().getFailedChecksList().stream())
-                .filter(check -> addresses.contains(check.getAddress()))
-                .map(check -> "the name server " + check.getAddress() + " fails its check: "
-                        + Cell.text(check.getReason()).shown())
-                .findFirst();
+                .or(() -> selected.getNameServersList().stream()
+                        .filter(server -> !server.getAvailable())
+                        .map(server -> "the name server " + server.getAddress() + " is down, or lacks routes")
+                        .findFirst());
     }
 }

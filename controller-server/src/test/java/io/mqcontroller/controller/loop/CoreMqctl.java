@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.ConnectionId;
+import io.mqcontroller.controller.api.Drain;
 import io.mqcontroller.mqctl.InProcessMqctl;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.MemberPart;
 import io.mqcontroller.proto.controller.NodeRole;
+import io.mqcontroller.proto.controller.OperatorRequest;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.server.messages.AgentRequests;
@@ -25,7 +27,7 @@ final class CoreMqctl implements AutoCloseable {
         this.h = h;
     }
 
-    /** Runs a command that changes nothing, and whose arguments contain no spaces. */
+    /** Runs a command whose arguments contain no spaces. */
     InProcessMqctl.Result run(String command) {
         return InProcessMqctl.run((command + " --endpoints " + controller.endpoint()).split(" "));
     }
@@ -39,21 +41,32 @@ final class CoreMqctl implements AutoCloseable {
     }
 
     private ServerFrame.Builder answer(ClientFrame request) {
+        try {
+            return answer(request, new AgentRequests(new ConnectionId(1), true, "", 1));
+        } catch (BadRequestException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private synchronized ServerFrame.Builder answer(ClientFrame request, AgentRequests requests)
+            throws BadRequestException {
         ServerFrame.Builder reply = FakeController.status(StatusCode.OK, "");
-        if (request.getOperator().hasGroups()) {
-            AgentRequests requests = new AgentRequests(new ConnectionId(1), true, "", 1);
-            try {
-                reply.getOperatorBuilder()
-                        .setGroups(h.groups(
-                                "",
-                                requests.groupQuery(request.getOperator().getGroups(), "")
-                                        .options()));
-            } catch (BadRequestException e) {
-                throw new AssertionError(e);
-            }
-        } else if (request.getOperator().hasDrainForecast()) {
-            return FakeController.status(StatusCode.UNSUPPORTED, "");
-        } else if (request.getOperator().hasNodeStatus()) {
+        OperatorRequest operator = request.getOperator();
+        if (operator.hasGroups()) {
+            reply.getOperatorBuilder()
+                    .setGroups(h.groups(
+                            "", requests.groupQuery(operator.getGroups(), "").options()));
+        } else if (request.hasDrain()) {
+            reply.setDrain(h.ask(RequestHandler::drain, requests.drain(request.getDrain()))
+                    .value());
+        } else if (operator.hasDrainForecast()) {
+            Drain forecast = new Drain(requests.drainTarget(operator.getDrainForecast()), Drain.Action.FORECAST);
+            reply.getOperatorBuilder()
+                    .setDrainForecast(h.ask(RequestHandler::drain, forecast).value());
+        } else if (operator.hasMachines()) {
+            reply.getOperatorBuilder()
+                    .setMachines(Site.list(h).page(operator.getMachines().getAfter()));
+        } else if (operator.hasNodeStatus()) {
             reply.getOperatorBuilder()
                     .getNodeStatusBuilder()
                     .setNodeId("n0")

@@ -119,8 +119,8 @@ class RandomAssessmentsTest {
             if (master.isEmpty() || s.h.group("g").masterReplica().orElseThrow().drained()) {
                 return false;
             }
-            Result dry =
-                    s.ctl.run("drain --dry-run --group g --id " + master.get().id());
+            Result dry = s.ctl.run("drain --dry-run --allow-downtime --group g --id "
+                    + master.get().id());
             s.drain(master.get());
             Optional<HandOverOrder> order = master.get().beat().value().handOver();
             assertEquals(order.isPresent(), dry.exitCode() == 0, dry.text());

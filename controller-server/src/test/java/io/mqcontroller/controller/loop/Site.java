@@ -99,6 +99,10 @@ final class Site {
     }
 
     MachineList list() {
+        return list(h);
+    }
+
+    static MachineList list(CoreHarness h) {
         Answer<ClusterSurvey> survey = h.ask(RequestHandler::survey, true);
         while (survey.isWaiting()) {
             h.deliver();

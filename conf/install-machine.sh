@@ -261,7 +261,8 @@ select_service() {
     command="${release[mqcontroller]}/bin/$user -c $etc/$conf"
     {
         printf '%s\n' '# The script "install" overwrites this file. Put your changes into another one.' \
-            '[Unit]' "RequiresMountsFor=${directories[*]}" '' '[Service]' StateDirectory= "ReadWritePaths=${directories[*]}"
+            '[Unit]' "RequiresMountsFor=${directories[*]}" '' '[Service]' "SyslogIdentifier=$unit" \
+            StateDirectory= "ReadWritePaths=${directories[*]}"
         environment_line JAVA_HOME "$java_home"
         if [[ $unit != mqcontroller ]]; then
             files+=("${unit#mq}.env")

@@ -1,6 +1,5 @@
 package io.mqcontroller.agent.simulation;
 
-import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.raft.simulation.Chance;
 import io.mqcontroller.shared.net.Addresses;
 import java.util.ArrayList;
@@ -11,8 +10,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Places the processes of a run with one group on machines and in zones, and says which brokers use {@code SYNC_FLUSH}.
+ * Places the processes of a run on machines and in zones, and says which brokers use {@code SYNC_FLUSH}.
  *
+ * @param brokerAddresses of one group after the other
  * @param controllerHosts by the controller's id
  * @param zones by host; empty if the machines are in no zones
  * @param unlocated the controllers whose machine and zone the leader cannot know
@@ -56,10 +56,6 @@ record Deployment(
 
     private static String host(int number) {
         return "10.0.0." + (number + 1);
-    }
-
-    String addressOf(GroupKey group, int number) {
-        return brokerAddresses.isEmpty() ? group.brokerName() + "-" + number + ":10911" : brokerAddresses.get(number);
     }
 
     String hostOf(SimProcess process) {

@@ -213,9 +213,51 @@ record Plan(
             long writeEveryMs,
             Mixture mixture,
             int minimum) {
-        return new Plan(
+        return quiet(
                 controllers,
                 1,
+                brokers,
+                learner,
+                mode,
+                unclean,
+                allInSync,
+                electionTimeoutMs,
+                writeEveryMs,
+                mixture,
+                minimum);
+    }
+
+    /** A plan without faults, and with few writes to each group. */
+    static Plan manyGroups(int controllers, int groups, int brokers, boolean allInSync, int minimum) {
+        return quiet(
+                controllers,
+                groups,
+                brokers,
+                false,
+                LeaseMode.SAFE,
+                false,
+                allInSync,
+                1_000,
+                200,
+                Mixture.NONE,
+                minimum);
+    }
+
+    private static Plan quiet(
+            int controllers,
+            int groups,
+            int brokers,
+            boolean learner,
+            LeaseMode mode,
+            boolean unclean,
+            boolean allInSync,
+            long electionTimeoutMs,
+            long writeEveryMs,
+            Mixture mixture,
+            int minimum) {
+        return new Plan(
+                controllers,
+                groups,
                 brokers,
                 learner,
                 mode,

@@ -76,7 +76,7 @@ final class SimBroker extends SimProcess implements Broker {
             Retention retention,
             SimMasterAddress.Neighbours neighbours,
             Chance chance) {
-        super(simulation, simulation.deployment().addressOf(group, number), chance);
+        super(simulation, simulation.addressOf(group, number), chance);
         this.group = group;
         this.wantedRule = rule;
         minimum = simulation.plan().minInSyncReplicas();

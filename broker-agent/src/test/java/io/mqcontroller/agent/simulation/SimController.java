@@ -343,7 +343,9 @@ final class SimController extends SimProcess
     @Override
     public int commonFormat() {
         // Brokers with their own minimum ignore its record, which would only shift the random delays of recorded seeds.
-        return simulation.plan().minimumFollowsTheGroup() && simulation.mutant().recordsGroupMinimum()
+        return simulation.hasNewestFormat()
+                        || (simulation.plan().minimumFollowsTheGroup()
+                                && simulation.mutant().recordsGroupMinimum())
                 ? Release.NEWEST_FORMAT
                 : Release.OLDEST_PEER_FORMAT;
     }

@@ -66,6 +66,7 @@ public final class Simulation {
     private boolean producing = true;
     private boolean replicatesMetadata = true;
     private boolean writesNotes;
+    private boolean hasNewestFormat;
 
     private Simulation(long seed, Mutant mutant, Scenario scenario, Deployment deployment) {
         this.deployment = deployment;
@@ -166,6 +167,16 @@ public final class Simulation {
         return this;
     }
 
+    /** Lets the controllers write every kind of record. Otherwise they do so only where the brokers have no minimum of their own. */
+    Simulation withNewestFormat() {
+        hasNewestFormat = true;
+        return this;
+    }
+
+    boolean hasNewestFormat() {
+        return hasNewestFormat;
+    }
+
     boolean writesNotes() {
         return writesNotes;
     }
@@ -184,10 +195,19 @@ public final class Simulation {
      * @throws SimulationFailure if anything went wrong
      */
     public void run() {
+        long endUs = plan.faultsMs() * 1_000;
+        run("AgentSimulationTest", () -> runUntil("the faults are over", () -> time.nowUs() >= endUs, Long.MAX_VALUE));
+    }
+
+    /**
+     * The same with a phase of faults that the caller drives.
+     *
+     * @param test the class that replays the seed
+     */
+    void run(String test, Runnable phase) {
         try {
             begin();
-            long endUs = plan.faultsMs() * 1_000;
-            runUntil("the faults are over", () -> time.nowUs() >= endUs, Long.MAX_VALUE);
+            phase.run();
             heal();
             runUntil("every group takes writes, with all its replicas in the set", this::isWhole, RECOVERY_US);
             producing = false;
@@ -196,7 +216,7 @@ public final class Simulation {
         } catch (SimulationFailure failure) {
             throw failure;
         } catch (RuntimeException | AssertionError cause) {
-            throw new SimulationFailure(this, cause);
+            throw new SimulationFailure(this, test, cause);
         }
     }
 
@@ -318,6 +338,12 @@ public final class Simulation {
         SimBroker copy = original.copy(brokers.size(), chance);
         brokers.put(copy.name, copy);
         return copy;
+    }
+
+    String addressOf(GroupKey group, int number) {
+        return deployment.brokerAddresses().isEmpty()
+                ? group.brokerName() + "-" + number + ":10911"
+                : deployment.brokerAddresses().get(groups.indexOf(group) * plan.brokers() + number);
     }
 
     SimBroker broker(String name) {

@@ -8,8 +8,8 @@ public final class SimulationFailure extends AssertionError {
     private static final long serialVersionUID = 1;
     private static final int REPORTED_LINES = 200;
 
-    SimulationFailure(Simulation simulation, Throwable cause) {
-        super(report(simulation, cause), cause);
+    SimulationFailure(Simulation simulation, String test, Throwable cause) {
+        super(report(simulation, test, cause), cause);
     }
 
     /** Name of the violated invariant, if it was one. */
@@ -19,10 +19,10 @@ public final class SimulationFailure extends AssertionError {
                 : Optional.empty();
     }
 
-    private static String report(Simulation simulation, Throwable cause) {
+    private static String report(Simulation simulation, String test, Throwable cause) {
         return "seed " + simulation.seed() + " fails after " + simulation.steps() + " steps: " + cause
                 + "\nreplay: mvn -pl broker-agent -am test -Dseed=" + simulation.seed()
-                + " -Dtest=AgentSimulationTest -Dsurefire.failIfNoSpecifiedTests=false"
+                + " -Dtest=" + test + " -Dsurefire.failIfNoSpecifiedTests=false"
                 + "\nplan: " + simulation.plan()
                 + "\nlast of what happened:\n  "
                 + String.join("\n  ", simulation.trace().lastLines(REPORTED_LINES));

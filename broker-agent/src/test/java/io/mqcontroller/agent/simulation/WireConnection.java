@@ -107,6 +107,7 @@ final class WireConnection {
                                 simulation.plan().minimumFollowsTheGroup()
                                         ? sender.minimum()
                                         : simulation.plan().minInSyncReplicas())
+                        .setMinimumFollowsGroup(simulation.plan().minimumFollowsTheGroup())
                         .setInSyncReplicas(1)
                         .setFileReservedHours(72)
                         .build(),

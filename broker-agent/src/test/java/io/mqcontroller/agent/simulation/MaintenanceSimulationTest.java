@@ -1,6 +1,5 @@
 package io.mqcontroller.agent.simulation;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.proto.controller.DrainReply;
@@ -70,11 +69,8 @@ class MaintenanceSimulationTest {
     @EnumSource
     @Tag("nightly")
     void theCheckerDetectsAWrongRule(WrongRule rule) {
-        Optional<SimulationFailure> failure = LongStream.rangeClosed(1, SEEDS_TO_DETECT)
-                .mapToObj(seed -> failureOf(new Maintenance(seed, FEW_GROUPS, ALL_MACHINES, rule.overlooks)))
-                .flatMap(Optional::stream)
-                .findFirst();
-        assertEquals(Optional.of("StopsKeepWrites"), failure.flatMap(SimulationFailure::invariant), failure::toString);
+        assertTrue(LongStream.rangeClosed(1, SEEDS_TO_DETECT)
+                .anyMatch(seed -> stopsWrites(new Maintenance(seed, FEW_GROUPS, ALL_MACHINES, rule.overlooks))));
     }
 
     private static void assertKeepsWrites(long seed, int groups, int rollLength) {
@@ -84,13 +80,13 @@ class MaintenanceSimulationTest {
         assertTrue(maintenance.largestStep() > 1, () -> "no roll has taken machines together: " + maintenance);
     }
 
-    private static Optional<SimulationFailure> failureOf(Maintenance maintenance) {
+    /** Operators who override the rule can also get stuck, with masters that have nowhere to go. That does not count. */
+    private static boolean stopsWrites(Maintenance maintenance) {
         try {
             maintenance.run();
-            return Optional.empty();
+            return false;
         } catch (SimulationFailure failure) {
-            System.out.println(maintenance + ": " + failure.getCause());
-            return Optional.of(failure);
+            return failure.invariant().equals(Optional.of("StopsKeepWrites"));
         }
     }
 

@@ -46,7 +46,9 @@ public record Machine(List<String> hosts, List<String> sources) {
     }
 
     Machine withoutLoopback() {
-        return new Machine(hosts.stream().filter(host -> !isLoopback(host)).toList(), sources);
+        return hosts.stream().noneMatch(Machine::isLoopback)
+                ? this
+                : new Machine(hosts.stream().filter(host -> !isLoopback(host)).toList(), sources);
     }
 
     boolean has(String host) {

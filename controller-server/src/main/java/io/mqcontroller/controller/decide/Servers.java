@@ -4,9 +4,9 @@ import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.controller.state.Server;
 import io.mqcontroller.controller.state.Survival.Verdict;
 import io.mqcontroller.shared.net.Addresses;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -80,15 +80,18 @@ public final class Servers {
      */
     public Selection on(String name, Machine machine, boolean hasBrokers) {
         Machine located = controllers.locate(machine.withoutLoopback()).withoutLoopback();
-        Predicate<Server> there = server -> machineOf(server).isSameAs(located) == Verdict.YES
-                || name.equalsIgnoreCase(drained.get(server))
-                || (!hasBrokers && name.equalsIgnoreCase(machineOf(server).name()));
-        Predicate<Server> unplaced = server -> machineOf(server).isSameAs(located) == Verdict.UNKNOWN;
-        return new Selection(located, those(there), those(there.negate().and(unplaced)));
-    }
-
-    private Machine machineOf(Server server) {
-        return Objects.requireNonNull(machines.get(server));
+        List<Server> certainly = new ArrayList<>();
+        List<Server> possibly = new ArrayList<>();
+        machines.forEach((server, own) -> {
+            boolean byName =
+                    name.equalsIgnoreCase(drained.get(server)) || (!hasBrokers && name.equalsIgnoreCase(own.name()));
+            switch (byName ? Verdict.YES : own.isSameAs(located)) {
+                case YES -> certainly.add(server);
+                case UNKNOWN -> possibly.add(server);
+                case NO -> {}
+            }
+        });
+        return new Selection(located, certainly, possibly);
     }
 
     public List<Server> those(Predicate<Server> wanted) {

@@ -20,12 +20,12 @@ final class NameServerCensus {
     private static final int MAX_LISTS = 64;
 
     /** Equal settings are one object, whose hash code would cost more than the rest of this. */
-    private final IdentityHashMap<DurabilitySettings, Integer> agents = new IdentityHashMap<>();
+    private final IdentityHashMap<DurabilitySettings, int[]> agents = new IdentityHashMap<>();
 
     private final Map<String, Integer> failures = new HashMap<>();
 
     void add(AgentStatus status) {
-        agents.merge(status.getDurability(), 1, Integer::sum);
+        agents.computeIfAbsent(status.getDurability(), _ -> new int[1])[0]++;
         for (FailedAddress failed : status.getHealth().getFailedChecksList()) {
             if (failed.getBrokerId() == 0) {
                 failures.merge(failed.getAddress(), 1, Integer::sum);
@@ -37,7 +37,7 @@ final class NameServerCensus {
     NameServers result(boolean awaited) {
         SortedMap<String, Integer> users = new TreeMap<>();
         agents.forEach((settings, count) ->
-                settings.getNameServersList().forEach(address -> users.merge(address, count, Integer::sum)));
+                settings.getNameServersList().forEach(address -> users.merge(address, count[0], Integer::sum)));
         users.entrySet().removeIf(used -> 2 * failures.getOrDefault(used.getKey(), 0) < used.getValue());
         List<List<String>> lists = agents.keySet().stream()
                 .map(settings -> List.copyOf(settings.getNameServersList()))

@@ -350,7 +350,7 @@ final class RequestHandler {
     void survey(boolean fresh, Consumer<Reply<ClusterSurvey>> answer) {
         Runnable respond = () -> answer.accept(
                 log.isLeading()
-                        ? new Reply.Done<>(new ClusterSurvey(view.view(), drains.servers()))
+                        ? new Reply.Done<>(new ClusterSurvey(view.view(), drains.servers(fresh)))
                         : new Reply.NotLeader<>(log.leader()));
         if (!fresh) {
             respond.run();

@@ -9,6 +9,7 @@ import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.decide.GroupStopRule;
 import io.mqcontroller.controller.decide.Machine;
+import io.mqcontroller.controller.decide.NameServers;
 import io.mqcontroller.controller.decide.Quorum;
 import io.mqcontroller.controller.decide.Servers;
 import io.mqcontroller.controller.decide.Servers.Selection;
@@ -31,6 +32,7 @@ import io.mqcontroller.proto.controller.DrainReply;
 import io.mqcontroller.proto.controller.DrainedController;
 import io.mqcontroller.proto.controller.DrainedReplica;
 import io.mqcontroller.proto.controller.GroupName;
+import io.mqcontroller.shared.net.Addresses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -49,6 +51,7 @@ import org.slf4j.LoggerFactory;
 @NullMarked
 public final class DrainRequests {
     private static final Logger LOG = LoggerFactory.getLogger(DrainRequests.class);
+    private static final long CENSUS_REUSE_MS = 5_000;
 
     private final LoopClock clock;
     private final Consensus consensus;
@@ -59,6 +62,8 @@ public final class DrainRequests {
     private final Drains drains;
     private final Supplier<Quorum> quorum;
     private final ControllerObserver observer;
+    private NameServers nameServers = new NameServers(List.of(), List.of(), true);
+    private long countedAtMs;
 
     public DrainRequests(
             LoopClock clock,
@@ -84,15 +89,23 @@ public final class DrainRequests {
     /** Holds what a request names. The predicate picks the replicas within these groups. */
     private record Selected(List<BrokerGroup> groups, Predicate<Replica> replicas, Selection servers) {}
 
-    /** The controllers and the name servers now. It visits every agent's status. */
-    public Servers servers() {
+    /**
+     * The controllers now, and the name servers.
+     *
+     * @param fresh false permits a census of the name servers that is some seconds old, because it visits every agent's status
+     */
+    public Servers servers(boolean fresh) {
+        if (fresh || nameServers.awaited() || clock.nowMs() >= countedAtMs + CENSUS_REUSE_MS) {
+            nameServers = agents.nameServers(this::hasLiveAgent);
+            countedAtMs = clock.nowMs();
+        }
         Quorum voters = quorum.get();
         List<Quorum.Voter> members = Stream.concat(voters.voters().stream(), consensus.learners().stream())
                 .toList();
         return new Servers(
                 consensus.self().value(),
                 new Quorum(members, voters.zones()),
-                agents.nameServers(this::hasLiveAgent),
+                nameServers,
                 log.speculative().drainedServers(),
                 log.mayWrite(StorageFormat.SERVER_DRAINS));
     }
@@ -104,7 +117,7 @@ public final class DrainRequests {
     }
 
     public void request(Drain request, Consumer<Reply<DrainReply>> answer) {
-        Servers servers = servers();
+        Servers servers = servers(true);
         Selected selected = select(request.target(), servers);
         if (selected.groups().isEmpty() && selected.servers().certainly().isEmpty()) {
             observer.onRefused("drain", Refusal.UNKNOWN_REPLICA);
@@ -159,31 +172,34 @@ public final class DrainRequests {
     }
 
     private Selected machine(String host, Servers servers) {
-        List<ReplicaKey> named = replicas(isOn(host), Selection.NONE).groups().stream()
-                .flatMap(group -> group.replicas().values().stream()
-                        .filter(isOn(host))
-                        .map(replica -> new ReplicaKey(group.key(), replica.id())))
-                .toList();
+        List<BrokerGroup> named = replicas(isOn(host), Selection.NONE).groups();
         // The address from which a broker connects tells where a name is.
         String source = named.stream()
-                .map(liveness::sourceOf)
+                .flatMap(group -> group.replicas().values().stream()
+                        .filter(isOn(host))
+                        .map(replica -> liveness.sourceOf(new ReplicaKey(group.key(), replica.id()))))
                 .filter(known -> !known.isEmpty())
                 .findFirst()
                 .orElse("");
         Selection there = servers.on(host, Machine.ofBroker(host, source), !named.isEmpty());
         // The operator may use the name of the machine's controller, while its brokers have its IP address.
-        return replicas(isOn(host).or(there::hosts), there);
+        boolean hasAliases =
+                !Machine.of(List.of(host)).hosts().containsAll(there.machine().hosts());
+        return hasAliases ? replicas(isOn(host).or(there::hosts), there) : new Selected(named, isOn(host), there);
     }
 
     private static Predicate<Replica> isOn(String host) {
-        return replica -> replica.host().equalsIgnoreCase(host);
+        return replica -> Addresses.isOn(replica.address(), host);
     }
 
     private Selected replicas(Predicate<Replica> wanted, Selection servers) {
         List<BrokerGroup> groups = new ArrayList<>();
         log.speculative().groups().forEach((_, group) -> {
-            if (group.replicas().values().stream().anyMatch(wanted)) {
-                groups.add(group);
+            for (Replica replica : group.replicas().values()) {
+                if (wanted.test(replica)) {
+                    groups.add(group);
+                    break;
+                }
             }
         });
         return new Selected(groups, wanted, servers);

@@ -43,19 +43,23 @@ public final class MachineList {
         final String name;
         final List<GroupStatus> groups = new ArrayList<>(1);
         final SortedSet<Server> shown = new TreeSet<>();
+        Selection selection = Selection.NONE;
 
         Entry(String name) {
             this.name = name;
         }
 
         boolean hosts(ReplicaStatus replica) {
-            return Addresses.machine(replica.getAddress()).equalsIgnoreCase(name);
+            return Addresses.isOn(replica.getAddress(), name);
         }
 
         Optional<PlaceSurvival> placeIn(GroupStatus group) {
-            return group.getPlacesList().stream()
-                    .filter(place -> place.getMachine().equalsIgnoreCase(name))
-                    .findFirst();
+            for (PlaceSurvival place : group.getPlacesList()) {
+                if (place.getMachine().equalsIgnoreCase(name)) {
+                    return Optional.of(place);
+                }
+            }
+            return Optional.empty();
         }
 
         /** A status has found the controllers on the machine by its broker's source address too, which the view does not have. */
@@ -76,10 +80,13 @@ public final class MachineList {
     public MachineList(ClusterSurvey survey) {
         servers = survey.servers();
         for (GroupStatus group : survey.view().groups().values()) {
-            group.getReplicasList().stream()
-                    .map(replica -> machines.computeIfAbsent(Addresses.machine(replica.getAddress()), Entry::new))
-                    .distinct()
-                    .forEach(machine -> machine.groups.add(group));
+            for (ReplicaStatus replica : group.getReplicasList()) {
+                List<GroupStatus> there =
+                        machines.computeIfAbsent(Addresses.machine(replica.getAddress()), Entry::new).groups;
+                if (there.isEmpty() || !there.getLast().getGroup().equals(group.getGroup())) {
+                    there.add(group);
+                }
+            }
         }
         Set<Server> placed = new HashSet<>();
         machines.values().forEach(machine -> show(machine, placed));
@@ -94,7 +101,8 @@ public final class MachineList {
     }
 
     private static void show(Entry machine, Set<Server> placed) {
-        machine.shown.addAll(machine.select().certainly());
+        machine.selection = machine.select();
+        machine.shown.addAll(machine.selection.certainly());
         placed.addAll(machine.shown);
     }
 
@@ -123,7 +131,7 @@ public final class MachineList {
 
     private MachineStatus statusOf(Entry machine) {
         MachineStatus.Builder status = MachineStatus.newBuilder().setName(machine.name);
-        StopRule rule = new StopRule(servers, machine.select());
+        StopRule rule = new StopRule(servers, machine.selection);
         for (GroupStatus group : machine.groups) {
             group.getReplicasList().stream().filter(machine::hosts).forEach(replica -> add(status, group, replica));
             Predicate<ReplicaStatus> other = replica -> !machine.hosts(replica);

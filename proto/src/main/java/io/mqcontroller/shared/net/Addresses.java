@@ -29,6 +29,12 @@ public final class Addresses {
         return withoutBrackets(machine(address));
     }
 
+    /** Whether this is the address's {@link #machine}, in any case. Makes no garbage: a drain asks it of every replica. */
+    public static boolean isOn(String address, String machine) {
+        return address.lastIndexOf(':') == machine.length()
+                && address.regionMatches(true, 0, machine, 0, machine.length());
+    }
+
     /** For a valid address. */
     public static int port(String address) {
         return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));

@@ -58,6 +58,29 @@ class ConsoleActionsIT extends ConsoleScenario {
     }
 
     @Test
+    void aSecondDrainSaysWhatWouldBreakAndNeedsTheOverride() throws IOException {
+        SimulatedGroup group = group("pair", 1, 2);
+        String row = "[data-key='machine " + machine(1) + "']";
+        page.go("machines");
+        page.await(row + " [data-stop]", "yes");
+        page.perform("drain-machine-" + machine(2));
+        page.awaitText(row + " [data-stop]", "no"::equals);
+        browser.click(row + " a");
+        page.await("#may-stop", "may not stop now", "pair would not accept writes");
+
+        String question = page.begin("drain-machine-" + machine(1));
+        assertTrue(question.contains("already drained: " + group.broker(2).address()), question);
+        browser.click("dialog[open] button.main");
+        page.awaitScript("document.activeElement.id", "allow-downtime");
+        browser.click("#allow-downtime");
+        page.confirm();
+
+        page.awaitText(row + " [data-count=drained]", "1"::equals);
+        page.choose("zh");
+        page.await("#may-stop", "现在不能停机", "pair 将无法写入：将没有可以接管的同步副本。");
+    }
+
+    @Test
     void aPartlyDrainedMachineIsUndrained() throws IOException {
         group("other", 1, 2);
         open(group("drained", 1, 2));
@@ -203,7 +226,9 @@ class ConsoleActionsIT extends ConsoleScenario {
                         .toList());
         SimulatedGroup group = group("secure", 1);
         open(group);
-        page.perform("drain-1");
+        page.begin("drain-1");
+        browser.click("#allow-downtime");
+        page.confirm();
         page.await("#group-events", group.broker(1).address() + " drained");
     }
 }

@@ -161,6 +161,8 @@ class ConsoleSessionsIT {
         signIn("alice");
         page.go("machines");
         page.begin("drain-machine-" + network.hub().address());
+        // The silent replica blocks the drain for as long as the leader presumes that it is alive.
+        browser.evaluate("document.querySelector('#allow-downtime')?.click()");
         // Without polls, only the response to the action can tell the page.
         browser.block("*/api/v1/state*");
         page.await("#stale", "No update since");

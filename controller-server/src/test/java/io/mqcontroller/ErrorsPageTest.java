@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.LeaseRefusal;
+import io.mqcontroller.controller.decide.StopReason;
 import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.raft.core.MembershipRejection;
@@ -42,6 +43,7 @@ class ErrorsPageTest {
                 .filter(code -> !NO_REFUSALS.contains(code))
                 .map(StatusCode::name)
                 .forEach(names::add);
+        Stream.of(StopReason.values()).map(StopReason::name).forEach(names::add);
         SortedSet<String> explained = new TreeSet<>();
         Matcher lines = LINE.matcher(Files.readString(TOP.resolve("docs/errors.md")));
         while (lines.find()) {

@@ -164,6 +164,13 @@ public final class ReferenceApplication extends Load {
         awaitBalanced();
     }
 
+    /** Runs an action without ordered messages and requests. RocketMQ's client fails those if they are in flight at a master's crash. */
+    public void withRetriedSendsOnly(Runnable action) {
+        instruct("pause-unretried");
+        action.run();
+        instruct("resume-unretried");
+    }
+
     @Override
     public void stopSending() {
         instruct("stop-sending");

@@ -35,6 +35,8 @@ public final class ApplicationCommand {
                     senders.schedule(Kind.REQUEST);
                 }
                 case "stop-sending" -> senders.stop();
+                case "pause-unretried" -> senders.pauseUnretried();
+                case "resume-unretried" -> senders.resumeUnretried();
                 case "leave" -> consumers.stopSecondOrderly();
                 case "join" -> consumers.joinSecondOrderly();
                 case "hold" -> consumers.hold();
@@ -42,9 +44,9 @@ public final class ApplicationCommand {
                 case "read" -> read(target, target.topic());
                 case "read-ordered" -> read(target, target.orderedTopic());
                 default ->
-                    throw new IllegalArgumentException(
-                            "unknown instruction \"" + line
-                                    + "\"; expected start-requests, stop-sending, leave, join, hold, release, read or read-ordered");
+                    throw new IllegalArgumentException("unknown instruction \"" + line
+                            + "\"; expected start-requests, stop-sending, pause-unretried, resume-unretried, leave,"
+                            + " join, hold, release, read or read-ordered");
             }
             CommandReport.line("DONE " + line);
         }

@@ -4,8 +4,10 @@ import io.mqcontroller.it.driver.auth.Credentials;
 import io.mqcontroller.it.driver.report.CommandReport;
 import io.mqcontroller.it.driver.send.SendOutcome;
 import java.nio.charset.StandardCharsets;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -32,8 +34,11 @@ final class Senders {
     private static final int SYNC_CALLERS = 4;
     /** Divides the send rate, and changes no timer of the clients. */
     private static final int SLOWDOWN = Integer.getInteger("it.slowdown", 1);
+    /** The client repeats neither a send to a chosen queue, nor a request whose reply was lost. */
+    private static final List<Kind> UNRETRIED = List.of(Kind.ORDERED, Kind.REQUEST);
 
     private final Target target;
+    private final Map<Kind, Semaphore> idleCallers = new EnumMap<>(Kind.class);
     private final TransactionMQProducer producer;
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
     private final ExecutorService callers = Executors.newCachedThreadPool();
@@ -52,7 +57,7 @@ final class Senders {
 
     void schedule(Kind kind) {
         AtomicLong numbers = new AtomicLong();
-        Semaphore idle = new Semaphore(kind == Kind.SYNC || kind == Kind.REQUEST ? SYNC_CALLERS : 1);
+        Semaphore idle = idleCallers(kind);
         Runnable tick = () -> {
             if (idle.tryAcquire()) {
                 callers.execute(() -> {
@@ -64,6 +69,23 @@ final class Senders {
         // Tests with short timers measure no pauses, and share the cores with other clients.
         long periodMs = (Target.SHORT_TIMERS ? Math.max(500, kind.periodMs) : kind.periodMs) * SLOWDOWN;
         clock.scheduleWithFixedDelay(tick, 0, periodMs, TimeUnit.MILLISECONDS);
+    }
+
+    private static int callersOf(Kind kind) {
+        return kind == Kind.SYNC || kind == Kind.REQUEST ? SYNC_CALLERS : 1;
+    }
+
+    /** Stops the kinds that the client does not retry, and returns when their sends are reported. */
+    void pauseUnretried() {
+        UNRETRIED.forEach(kind -> idleCallers(kind).acquireUninterruptibly(callersOf(kind)));
+    }
+
+    void resumeUnretried() {
+        UNRETRIED.forEach(kind -> idleCallers(kind).release(callersOf(kind)));
+    }
+
+    private Semaphore idleCallers(Kind kind) {
+        return idleCallers.computeIfAbsent(kind, unused -> new Semaphore(callersOf(kind)));
     }
 
     /** Returns when every send is reported. The producer keeps responding to transaction checks. */

@@ -13,6 +13,9 @@ public interface Application {
     /** Runs a procedure, after which messages must flow again. */
     void during(String name, Runnable procedure);
 
+    /** Runs a procedure that crashes a master. Meanwhile the application makes only the sends that RocketMQ's client retries. */
+    void withRetriedSendsOnly(Runnable procedure);
+
     /** Stops sending, and fails if a message was lost, reordered or invented. */
     void finish();
 

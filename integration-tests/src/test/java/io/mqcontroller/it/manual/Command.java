@@ -19,6 +19,11 @@ public final class Command {
         return new Command(site, other, text);
     }
 
+    /** Appends options to its last line, where the page mentions them in a sentence. */
+    public Command with(String options) {
+        return new Command(site, machine, () -> text() + " " + options);
+    }
+
     /** The command with its placeholders filled in, for a caller that runs it in another way. */
     public String text() {
         return text.get();

@@ -3,16 +3,15 @@ package io.mqcontroller.it.manual;
 import static io.mqcontroller.it.manual.Site.BROKERS;
 import static io.mqcontroller.it.manual.Site.CONTROLLERS;
 import static io.mqcontroller.it.manual.Site.GROUP;
+import static io.mqcontroller.it.manual.Site.SPARE;
 import static io.mqcontroller.it.manual.Site.WORKSTATION;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mqcontroller.it.manual.Manual.Procedure;
-import io.mqcontroller.it.process.Checkout;
 import java.util.List;
 
 /** Follows the procedures of docs/operations.md for backups and replicas. */
 final class Maintenance {
-    private static final String SPARE = "10.0.0.7";
     private static final String BACKUP = "$SITE/group-backup";
     private static final String SET_ASIDE = "ls -d /var/lib/rocketmq/store/set-aside-*/commitlog | wc -l";
 
@@ -50,6 +49,7 @@ final class Maintenance {
         steps.next("--from-store").on(survivor).run();
         steps.next("mv").on(survivor).run();
         installation.prepareControllers(lost);
+        site.run(WORKSTATION, "echo controllerClusterToken=restored >> controller.conf");
         steps.next("restore").runOn(CONTROLLERS);
         steps.next("enable").runOn(CONTROLLERS);
         steps.next("group list").until("3/3 +ok");
@@ -87,17 +87,20 @@ final class Maintenance {
     /** Adds a fourth replica, removes the first, and lets a new replica on its machine replace the fourth. */
     void exchangeReplicas() {
         Procedure steps = manual.open("operations.md#add-a-replica");
-        installation.installSoftware(SPARE, Checkout.root());
-        installation.startBrokers(GROUP, List.of(SPARE), SPARE);
+        installation.list(SPARE + " broker=" + GROUP);
+        installation.updateDirectories();
+        installation.installation(SPARE).run();
+        replicas.awaitListed(SPARE);
         steps.next("status").run();
         steps.next("group check").run();
 
         String removed = BROKERS.get(0);
         removeReplica(removed);
 
-        site.run(removed, "mv /var/lib/rocketmq/store{,.removed}; journalctl --rotate --vacuum-files=1");
+        site.run(removed, "mv /var/lib/rocketmq/store{,.removed}");
         site.run(SPARE, "systemctl stop mqbroker");
-        installation.startBrokers(GROUP, List.of(removed), removed);
+        installation.update(removed).shows("^start mqbroker");
+        replicas.awaitListed(removed);
         steps.with("OLD", replicas.id(SPARE))
                 .with("NEW", replicas.id(removed))
                 .next("replace")
@@ -122,7 +125,7 @@ final class Maintenance {
         steps.next("--yes").run();
         site.run(slave, SET_ASIDE, "^1$");
 
-        site.run(WORKSTATION, "scp -rp secured " + slave + ":.");
+        site.run(WORKSTATION, "scp -rp secured rocketmq-all-*.zip " + slave + ":.");
         installation.setUpTools(slave);
         steps.next("--broker-config").on(slave).run();
         replicas.awaitInSync();

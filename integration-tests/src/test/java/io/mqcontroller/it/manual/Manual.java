@@ -4,6 +4,8 @@ import static io.mqcontroller.it.manual.Site.GROUP;
 import static io.mqcontroller.it.manual.Site.WORKSTATION;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.it.process.Checkout;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,10 +18,17 @@ import java.util.regex.Pattern;
 /** Hands out the commands of the manual in their order, and records those that were run or exempted. */
 public final class Manual {
     private final Site site;
+    private final Path checkout;
     private final Set<String> covered = new HashSet<>();
 
     public Manual(Site site) {
+        this(site, Checkout.root());
+    }
+
+    /** The manual of another release. */
+    Manual(Site site, Path checkout) {
         this.site = site;
+        this.checkout = checkout;
     }
 
     public Site site() {
@@ -30,12 +39,13 @@ public final class Manual {
     public Procedure open(String link) {
         int hash = link.indexOf('#');
         covered.add(link);
-        return new Procedure(link, ManualPage.read(link.substring(0, hash)).commands(link.substring(hash + 1)));
+        return new Procedure(
+                link, ManualPage.read(checkout, link.substring(0, hash)).commands(link.substring(hash + 1)));
     }
 
     /** The procedures and commands of a page that were neither run nor exempted. */
     public List<String> uncovered(String name) {
-        ManualPage page = ManualPage.read(name);
+        ManualPage page = ManualPage.read(checkout, name);
         List<String> all = new ArrayList<>();
         for (String anchor : page.procedures()) {
             String link = name + "#" + anchor;
@@ -85,6 +95,11 @@ public final class Manual {
                         .replaceAll(word ->
                                 Matcher.quoteReplacement(placeholders.getOrDefault(word.group(), word.group())));
             });
+        }
+
+        /** Passes over the next command, which another caller runs. */
+        public void skip(String words) {
+            next(words);
         }
 
         /** Passes over the next command. The caller's comment says why no test runs it. */

@@ -18,6 +18,11 @@ class ManualCoverageTest {
         ProcedureChains chains = new ProcedureChains(manual, dryRun);
         chains.upgradeAndMaintain();
         chains.rollBackAndMigrate();
+        MachineStages stages = new MachineStages(manual, dryRun);
+        stages.install();
+        stages.rebootEachMachine();
+        stages.changeSettings();
+        stages.replaceLostMachine();
         Playbook playbook = new Playbook(manual);
         playbook.install(Checkout.root());
         playbook.upgrade();
@@ -41,6 +46,9 @@ class ManualCoverageTest {
             assertEquals(List.of(), manual.uncovered(page));
         }
 
+        // A sample of a file, and a sentence that says what the script checks.
+        exempt("install-variants.md#the-list-of-machines", "broker-dir");
+        exempt("install-variants.md#the-install-script", "--check");
         // The machines have no Docker.
         List<String> variants = manual.uncovered("install-variants.md").stream()
                 .filter(entry -> !entry.matches("(?s)[^#]*#(the-image|the-broker-image|docker-compose)(,.*)?"))
@@ -50,10 +58,10 @@ class ManualCoverageTest {
 
     @Test
     void aCommandCountsOnlyWhenItRunsAndOnlyInItsPlace() {
-        Procedure steps = manual.open("install.md#brokers");
+        Procedure steps = manual.open("install.md#install-the-machines");
         int uncovered = manual.uncovered("install.md").size();
 
-        assertThrows(AssertionError.class, () -> steps.next("describe"));
+        assertThrows(AssertionError.class, () -> steps.next("group check"));
         Command copy = steps.next("scp");
         assertEquals(uncovered, manual.uncovered("install.md").size());
         copy.run();
@@ -110,10 +118,24 @@ class ManualCoverageTest {
         }
 
         @Override
+        public void powerOff(String machine) {}
+
+        @Override
+        public void unplug(String machine) {}
+
+        @Override
+        public void shutDown(String machine, String script) {}
+
+        @Override
         public void start(String jvmOptions) {}
 
         @Override
         public void during(String name, Runnable procedure) {
+            procedure.run();
+        }
+
+        @Override
+        public void withRetriedSendsOnly(Runnable procedure) {
             procedure.run();
         }
 

@@ -4,6 +4,7 @@ import io.mqcontroller.it.process.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,10 +23,10 @@ import org.commonmark.renderer.text.TextContentRenderer;
 
 /** Reads the commands of a page, by the anchor of their section. A code block counts as one command. */
 public final class ManualPage {
-    /** Tells a command from a key or an output. A program's name alone only mentions it. */
+    /** Tells a command from a key or an output. A program's name alone only mentions it, except for the install script's path. */
     private static final Pattern INLINE_COMMAND = Pattern.compile(
             "([A-Z_]+=\\S+ )*(mq\\w+|\\w+ctl|\\S*/\\S+|ansible-playbook|apt|cat|cd|ch(mod|own)|cp|curl|echo|export|grep|install|java|kill"
-                    + "|ln|mkdir|mv|rm|runuser|scp|sed|s?sh|sudo|tar|useradd) .+");
+                    + "|ln|mkdir|mv|rm|runuser|scp|sed|s?sh|sudo|tar|useradd) .+|\\S+/install");
 
     private final Map<String, List<String>> procedures = new LinkedHashMap<>();
 
@@ -35,9 +36,12 @@ public final class ManualPage {
 
     /** @param name below {@code docs}, such as {@code install.md} */
     public static ManualPage read(String name) {
+        return read(Checkout.root(), name);
+    }
+
+    static ManualPage read(Path checkout, String name) {
         try {
-            return new ManualPage(
-                    Files.readString(Checkout.root().resolve("docs").resolve(name)));
+            return new ManualPage(Files.readString(checkout.resolve("docs").resolve(name)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -15,18 +15,21 @@ final class Migration {
     private final Site site;
     private final Replicas replicas;
     private final Installation installation;
+    private final Variants variants;
 
     Migration(Manual manual) {
         this.manual = manual;
         site = manual.site();
         replicas = new Replicas(site);
         installation = new Installation(manual);
+        variants = new Variants(manual);
     }
 
     /** A new cluster enforces encrypted replication, which would shut out a broker without the agent. */
     void permitPlaintextReplication() {
-        BROKERS.forEach(machine -> replicas.set(machine, "replicationTls=permissive"));
-        new RollingUpgrade(manual).restartBrokers();
+        installation.list("* broker.replicationTls=permissive");
+        installation.updateDirectories();
+        replicas.masterLast().forEach(installation::updateAndRestartBroker);
     }
 
     void removeAgent() {
@@ -46,7 +49,7 @@ final class Migration {
             steps.next("drain").run();
             steps.next("stop").on(machine).run();
             steps.next("--pad-queues").on(machine).run();
-            installation.useRocketMqsLauncher(machine);
+            variants.useRocketMqsLauncher(machine);
             steps.next("start").on(machine).run();
             steps.next("group check").run();
             steps.next("undrain").run();
@@ -122,7 +125,7 @@ final class Migration {
                 "brokerRole=SYNC_MASTER",
                 "totalReplicas=2",
                 "inSyncReplicas=2");
-        List.of(master, slave).forEach(installation::useRocketMqsLauncher);
+        List.of(master, slave).forEach(variants::useRocketMqsLauncher);
         Procedure steps = manual.open("migration.md#back-to-a-master-and-its-slave");
         steps.next("start").runOn(List.of(master, slave));
         site.await(slave, "ss -Htn dport = 10912", "ESTAB");

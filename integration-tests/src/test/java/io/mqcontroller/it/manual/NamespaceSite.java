@@ -52,8 +52,8 @@ public final class NamespaceSite implements Site, AutoCloseable {
         assertTrue(Files.isDirectory(debian), () -> debian + " is missing; .ci/nightly builds it");
         String archive =
                 ApacheCommand.classArchiveOption(Checkout.NEWEST_RELEASE).orElse("");
-        prepare("cp", "-a", Checkout.root() + "/integration-tests/src/test/machine/.", directory.toString());
-        prepare("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", directory + "/etc/ssh/site-key");
+        prepare(List.of("cp", "-a", Checkout.root() + "/integration-tests/src/test/machine/.", directory.toString()));
+        prepare(List.of("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", directory + "/etc/ssh/site-key"));
         write(
                 "paths",
                 "DEBIAN_ROOT='%s' CHECKOUT='%s' JDK='%s' ROCKETMQ_JARS='%s'\n"
@@ -90,8 +90,8 @@ public final class NamespaceSite implements Site, AutoCloseable {
         write("no-broker-disk", "");
     }
 
-    private void prepare(String... command) {
-        Result result = execute(List.of(command));
+    private void prepare(List<String> command) {
+        Result result = execute(command);
         assertEquals(0, result.exitCode(), result::output);
     }
 
@@ -104,9 +104,26 @@ public final class NamespaceSite implements Site, AutoCloseable {
         }
     }
 
-    /** Kills all processes of a machine. Its next use boots it again. */
+    @Override
     public void powerOff(String machine) {
         Objects.requireNonNull(machines.remove(machine)).endInput(60);
+    }
+
+    @Override
+    public void unplug(String machine) {
+        prepare(host(machine).command(List.of("ip", "addr", "flush", "dev", "eth0")));
+    }
+
+    @Override
+    public void shutDown(String machine, String script) {
+        // The shutdown may kill the script, so its exit code says nothing.
+        Result result = executeOn(machine, script);
+        ManagedProcess init = Objects.requireNonNull(machines.get(machine));
+        Awaitility.await(machine + " has shut down after " + result)
+                .atMost(Patience.of(60))
+                .until(() -> init.lines().contains("halted"));
+        unplug(machine);
+        powerOff(machine);
     }
 
     @Override

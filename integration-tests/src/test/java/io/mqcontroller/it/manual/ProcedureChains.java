@@ -1,6 +1,5 @@
 package io.mqcontroller.it.manual;
 
-import io.mqcontroller.it.process.Checkout;
 import java.util.List;
 
 /** Chains all procedures on two clusters, because an installation costs more than most of them. */
@@ -15,11 +14,10 @@ public final class ProcedureChains {
         installation = new Installation(manual);
     }
 
-    /** Starts from the previous release, which {@code .ci/nightly} builds. */
+    /** Continues a {@link PreviousInstallation}. */
     public void upgradeAndMaintain() {
         RollingUpgrade upgrade = new RollingUpgrade(manual);
         Maintenance maintenance = new Maintenance(manual);
-        installation.install(Checkout.root().resolve("target/previous-release"), application);
         upgrade.upgradeWorkstation();
         application.during("back up the controllers", maintenance::backUpControllers);
         application.during("upgrade the controllers", upgrade::upgradeControllers);
@@ -37,9 +35,13 @@ public final class ProcedureChains {
 
     public void rollBackAndMigrate() {
         Migration migration = new Migration(manual);
-        installation.install(Checkout.root(), application);
+        Variants variants = new Variants(manual);
+        installation.install(Site.BROKERS, Installation.brokerKeys());
+        installation.sendAndConsume();
+        installation.assertMqadminPrintsNoWarning();
+        installation.createUser(application);
         application.during("rehearse a failover", installation::rehearseFailover);
-        application.during("resize a controller", installation::resizeController);
+        application.during("resize a controller", variants::resizeController);
         application.during("return to permissive", migration::permitPlaintextReplication);
         application.during("remove the agent", migration::removeAgent);
         List<String> unmodified = new Replicas(manual.site()).masterLast();
@@ -53,6 +55,7 @@ public final class ProcedureChains {
                 "from a master and its slave",
                 () -> migration.fromMasterAndSlave(masterLast.get(2), masterLast.get(1)));
         application.finish();
-        installation.runWithoutSystemd();
+        variants.runWithoutSystemd();
+        variants.installWithoutTheScript();
     }
 }

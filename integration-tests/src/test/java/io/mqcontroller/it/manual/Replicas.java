@@ -25,8 +25,12 @@ public final class Replicas {
     }
 
     List<String> masterLast() {
+        return masterLast(BROKERS);
+    }
+
+    List<String> masterLast(List<String> machines) {
         String master = master();
-        return BROKERS.stream().sorted(Comparator.comparing(master::equals)).toList();
+        return machines.stream().sorted(Comparator.comparing(master::equals)).toList();
     }
 
     String slave() {
@@ -35,6 +39,10 @@ public final class Replicas {
 
     String id(String machine) {
         return site.await(machine, "cut -d'#' -f3 /var/lib/rocketmq/store/brokerIdentity", "\\d");
+    }
+
+    void awaitListed(String machine) {
+        site.await(WORKSTATION, DESCRIBE, machine + ":10911 +(master|slave)");
     }
 
     public void awaitInSync() {

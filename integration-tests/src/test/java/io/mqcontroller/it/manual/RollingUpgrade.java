@@ -9,24 +9,51 @@ import io.mqcontroller.it.process.Checkout;
 import java.util.Comparator;
 import java.util.List;
 
-/** Follows "Upgrade" of docs/operations.md, to the archive of this checkout. */
+/**
+ * Follows "Upgrade" of docs/operations.md, from a {@link PreviousInstallation} to the archive of this checkout. The install script takes over
+ * the workstation and the brokers' machines. The controllers' machines are upgraded without it.
+ */
 final class RollingUpgrade {
+    private static final String ARCHIVE = "mqcontroller-*.tar.gz";
+
+    /** The script installs no archive over this directory. */
+    private static final String SET_SOFTWARE_ASIDE = "mv /opt/mqcontroller{,.old}";
+
     private final Manual manual;
     private final Site site;
+    private final Installation installation;
 
     RollingUpgrade(Manual manual) {
         this.manual = manual;
         site = manual.site();
+        installation = new Installation(manual);
     }
 
     void upgradeWorkstation() {
         manual.open("operations.md#supported-versions").next("features").run();
-        softwareReplacement(WORKSTATION).run();
+        CONTROLLERS.forEach(machine -> installation.list(machine + " namesrv"));
+        BROKERS.forEach(machine -> installation.list(machine + " broker=" + Site.GROUP));
+        installation.listSettings(Installation.brokerKeys());
+        installation.provideArchive(WORKSTATION, Checkout.root());
+        site.run(WORKSTATION, SET_SOFTWARE_ASIDE + "; mkdir release");
+        manual.open("operations.md#replace-the-software")
+                .with("ARCHIVE", ARCHIVE)
+                .next("security update")
+                .run();
+    }
+
+    private void replaceSoftwareWithTheScript(String machine) {
+        site.run(machine, SET_SOFTWARE_ASIDE + "; rm " + ARCHIVE);
+        Procedure steps = manual.open("operations.md#replace-the-software")
+                .with("ARCHIVE", ARCHIVE)
+                .with("HOST", machine);
+        steps.skip("security update");
+        steps.next("--no-start").shows("^link /opt/mqcontroller$");
     }
 
     private Command softwareReplacement(String machine) {
-        new Installation(manual).provideArchive(machine, Checkout.root());
-        Procedure steps = manual.open("operations.md#replace-the-software");
+        installation.provideArchive(machine, Checkout.root());
+        Procedure steps = manual.open("operations.md#replace-the-software-without-the-script");
         Command replace = steps.next("tar").on(machine);
         // The machines have no package database.
         steps.exempt(".deb");
@@ -40,8 +67,7 @@ final class RollingUpgrade {
         Command stop = steps.next("stop");
         Command start = steps.next("start");
         Command health = steps.next("health");
-        String leader =
-                site.run(WORKSTATION, "mqctl status -o plain | grep -P '\\tleader\\t' | grep -oP '[\\d.]+(?=:9877)'");
+        String leader = new Machines(site).leader();
         List<String> leaderLast = CONTROLLERS.stream()
                 .sorted(Comparator.comparing(leader::equals))
                 .toList();
@@ -67,7 +93,9 @@ final class RollingUpgrade {
         for (String machine : CONTROLLERS) {
             Procedure steps =
                     manual.open("operations.md#upgrade-the-name-servers").with("HOST", machine);
-            steps.next("restart").on(machine).run();
+            // The machine got its software with the controller.
+            steps.next("stop").on(machine).run();
+            steps.next("start").on(machine).run();
             site.await(machine, "ss -Htn sport = 9876", "(?s)(10\\.0\\.0\\.[4-6]\\b.*){3}");
             steps.next("clusterList").until("(?s)(:10911.*){3}");
         }
@@ -76,15 +104,12 @@ final class RollingUpgrade {
     void upgradeBrokers() {
         for (String machine : BROKERS) {
             Procedure steps = manual.open("operations.md#upgrade-the-brokers").with("HOST", machine);
-            steps.next("health").until("^ok");
-            steps.next("--troubled").run();
             site.run(machine, "cp -a /opt/rocketmq /opt/rocketmq.new");
             steps.next("--check").on(machine).run();
             steps.next("drain").run();
             steps.next("stop").on(machine).run();
-            softwareReplacement(machine).run();
+            replaceSoftwareWithTheScript(machine);
             steps.next("start").on(machine).run();
-            steps.next("group check").run();
             steps.next("undrain").run();
             if (machine.equals(BROKERS.get(2))) {
                 steps.next("balance").run();
@@ -93,6 +118,10 @@ final class RollingUpgrade {
     }
 
     void restartBrokers() {
-        manual.open("operations.md#restart-all-brokers").next("roll").run();
+        Procedure steps = manual.open("operations.md#restart-all-brokers");
+        steps.next("roll").run();
+        site.run(
+                WORKSTATION, "install /dev/stdin upgrade-broker << 'END'\n#!/bin/sh\nssh $1 $1/install --restart\nEND");
+        steps.next("--parallel").with(Reboot.SETTLE).run();
     }
 }

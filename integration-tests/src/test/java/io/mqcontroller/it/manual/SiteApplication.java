@@ -1,7 +1,7 @@
 package io.mqcontroller.it.manual;
 
-import static io.mqcontroller.it.manual.Site.CONTROLLERS;
 import static io.mqcontroller.it.manual.Site.GROUP;
+import static io.mqcontroller.it.manual.Site.NAME_SERVERS;
 import static io.mqcontroller.it.manual.Site.WORKSTATION;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -29,6 +29,7 @@ public final class SiteApplication implements Application, AutoCloseable {
     private final NamespaceSite site;
     private final List<String> ownOptions;
     private final NavigableMap<Long, String> proceduresByStartMs = new TreeMap<>(Map.of(0L, "startup"));
+    private final Set<Send> reportedFailures = new HashSet<>();
     private Optional<ReferenceApplication> started = Optional.empty();
 
     public SiteApplication(NamespaceSite site, String... ownOptions) {
@@ -53,9 +54,8 @@ public final class SiteApplication implements Application, AutoCloseable {
                 "-Dit.password=" + SECRET,
                 "-Dit.adminUser=admin",
                 "-Dit.adminPassword=" + adminSecret));
-        String nameServers = CONTROLLERS.stream().map(host -> host + ":9876").collect(Collectors.joining(";"));
         started = Optional.of(ReferenceApplication.start(
-                site.host(WORKSTATION), site.home(WORKSTATION), nameServers, List.of(GROUP), NAME, options));
+                site.host(WORKSTATION), site.home(WORKSTATION), NAME_SERVERS, List.of(GROUP), NAME, options));
         application().awaitBalanced();
         application().startRequests();
         application().awaitEachKind();
@@ -67,6 +67,11 @@ public final class SiteApplication implements Application, AutoCloseable {
         proceduresByStartMs.put(System.currentTimeMillis(), name);
         procedure.run();
         application().awaitFlow();
+    }
+
+    @Override
+    public void withRetriedSendsOnly(Runnable procedure) {
+        application().withRetriedSendsOnly(procedure);
     }
 
     @Override
@@ -93,6 +98,17 @@ public final class SiteApplication implements Application, AutoCloseable {
                         .toList());
     }
 
+    /** Fails if a send has failed since the last call, so that each failure is reported once. */
+    public void assertNoFurtherSendFailed() {
+        List<Send> sends = application().sends();
+        List<String> failed = sends.stream()
+                .filter(send -> !send.isAcknowledged() && reportedFailures.add(send))
+                .map(send -> "%s, %tT.%<tL: %s".formatted(procedureAt(send.startMs()), send.startMs(), send))
+                .toList();
+        System.out.println("== " + sends.size() + " sends so far");
+        assertEquals(List.of(), failed);
+    }
+
     @Override
     public void assertStoredBefore(String procedure) {
         Set<String> missing = application().sends().stream()
@@ -111,7 +127,7 @@ public final class SiteApplication implements Application, AutoCloseable {
     }
 
     private ReferenceApplication application() {
-        return started.orElseThrow();
+        return started.orElseThrow(() -> new IllegalStateException("the application has not started"));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.mqcontroller.it.scenario.maintenance;
 
 import io.mqcontroller.it.manual.Manual;
 import io.mqcontroller.it.manual.NamespaceSite;
+import io.mqcontroller.it.manual.PreviousInstallation;
 import io.mqcontroller.it.manual.ProcedureChains;
 import io.mqcontroller.it.manual.SiteApplication;
 import org.junit.jupiter.api.Tag;
@@ -16,6 +17,7 @@ class ManualIT {
         try (NamespaceSite site = new NamespaceSite();
                 SiteApplication application = new SiteApplication(site)) {
             site.omitBrokerDisks();
+            new PreviousInstallation(site).install(application);
             new ProcedureChains(new Manual(site), application).upgradeAndMaintain();
         }
     }

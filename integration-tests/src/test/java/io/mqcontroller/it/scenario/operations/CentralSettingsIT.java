@@ -59,7 +59,7 @@ class CentralSettingsIT {
 
             replaceNameServer(cluster);
 
-            config(cluster, "unset", DYNAMIC, STATIC, "--yes");
+            config(cluster, "unset", DYNAMIC, STATIC);
             assertValues(master, "80", "4");
             assertValues(added, "80", "7");
         }
@@ -72,7 +72,7 @@ class CentralSettingsIT {
             load.awaitMore(20);
             slave.process().terminate(60);
 
-            String report = config(cluster, "set", DYNAMIC + "=96", STATIC + "=7", "-o", "json");
+            String report = config(cluster, "set", DYNAMIC, "96", STATIC, "7", "-o", "json");
             assertTrue(report.contains("PENDING_RESTART"), report);
             assertValues(master, "96", "4");
             assertEquals(written, Files.readString(file));
@@ -108,7 +108,7 @@ class CentralSettingsIT {
         NameServer next = cluster.addNameServer(Host.LOCAL);
         cluster.await("the name server is ready", 120, next::isReady);
 
-        config(cluster, "set", "namesrvAddr", next.address(), "--yes");
+        config(cluster, "set", "namesrvAddr", next.address());
 
         List<String> all = cluster.brokers().stream().map(Broker::address).toList();
         cluster.await("the new name server lists all", 30, () -> all.equals(listedAt(next, all)));
@@ -141,7 +141,10 @@ class CentralSettingsIT {
     private static String config(TestCluster cluster, String... arguments) {
         return mqctl(
                 cluster,
-                Stream.of(List.of("config"), List.of(arguments), List.of("--cluster", Broker.CLUSTER, "--wait", "60s"))
+                Stream.of(
+                                List.of("config"),
+                                List.of(arguments),
+                                List.of("--cluster", Broker.CLUSTER, "--yes", "--wait", "60s"))
                         .flatMap(List::stream)
                         .toArray(String[]::new));
     }

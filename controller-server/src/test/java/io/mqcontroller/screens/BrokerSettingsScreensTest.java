@@ -80,7 +80,7 @@ class BrokerSettingsScreensTest {
             String scope = " --cluster C --timeout 1m --endpoints 127.0.0.1:"
                     + controllers.address(0).getPort();
             String login = " --user ann --secret-file " + secretFile;
-            expect(folder, 0, "config set maxMessageSize 100 --new" + scope);
+            expect(folder, 0, "config set maxMessageSize 8388608 --new" + scope);
             expect(folder, 0, "config set deleteWhen 03" + scope + login);
             expect(folder, 4, "config unset deleteWhen" + scope);
 

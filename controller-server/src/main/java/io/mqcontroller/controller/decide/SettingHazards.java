@@ -7,7 +7,11 @@ import io.mqcontroller.controller.state.SettingsScope;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.CentralSetting;
 import io.mqcontroller.proto.controller.DurabilitySettings;
+import io.mqcontroller.shared.broker.ClientSettings;
+import io.mqcontroller.shared.net.NameServerList;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,7 +34,12 @@ final class SettingHazards {
     private static final int MAX_TEXTS = 20;
     private static final int MAX_NAMED_GROUPS = 3;
     private static final String RETENTION = "fileReservedTime";
+    private static final String DELAYS = "messageDelayLevel";
+    private static final String NAME_SERVERS = "namesrvAddr";
+    private static final Set<String> REPLICA_COUNTS = Set.of("minInSyncReplicas", "inSyncReplicas");
     private static final String UNREPLICATED = "a failover can lose or repeat messages";
+    private static final String FORCED =
+            "forced cleaning, if it is on, deletes messages on a disk that is fuller than that";
     private static final String SKIPS = "the broker skips messages that it fails to deliver";
 
     /** Describes a key with some values that are harmful, whatever the broker has now. */
@@ -41,7 +50,11 @@ final class SettingHazards {
     }
 
     /** Describes a key of which a lower value is weaker than the one that the agents report. */
-    private record Level(String key, int lowest, ToIntFunction<DurabilitySettings> reported, String harm) {}
+    private record Level(String key, int lowest, ToIntFunction<DurabilitySettings> reported, String harm) {
+        static Level ofClients(String key, String harm) {
+            return new Level(key, 0, agent -> levelOf(new ClientSettings(agent.getClientSettingsMap()).get(key)), harm);
+        }
+    }
 
     private static final List<Switch> SWITCHES = List.of(
             new Switch("allAckInSyncStateSet", "false", "a failover can lose acknowledged messages"),
@@ -62,6 +75,13 @@ final class SettingHazards {
             new Switch("timerRocksDBEnable", "true", UNREPLICATED),
             new Switch("transRocksDBEnable", "true", UNREPLICATED),
             new Switch("transWriteOriginTransHalfEnable", "false", UNREPLICATED),
+            new Switch("diskSpaceCleanForciblyRatio", value -> levelOf(value) < 85, FORCED),
+            new Switch(
+                    "diskSpaceWarningLevelRatio",
+                    value -> levelOf(value) < 90,
+                    "sends fail while a disk is fuller than that"),
+            new Switch("rejectTransactionMessage", "true", "transactional sends fail"),
+            new Switch("timerStopEnqueue", "true", "new timed messages are not delivered"),
             new Switch("brokerPermission", value -> !value.matches("[67]"), "the brokers reject sends or reads"),
             new Switch("startAcceptSendRequestTimeStamp", value -> !value.equals("0"), "sends fail until that time"));
 
@@ -80,7 +100,10 @@ final class SettingHazards {
                     "inSyncReplicas",
                     1,
                     DurabilitySettings::getInSyncReplicas,
-                    "without all-ack, fewer replicas confirm a message"));
+                    "without all-ack, fewer replicas confirm a message"),
+            Level.ofClients("maxMessageSize", "sends of larger messages fail"),
+            Level.ofClients(DELAYS, "messages that wait at a removed level are never delivered"),
+            Level.ofClients("transactionCheckMax", "unresolved transactions are discarded sooner"));
 
     private final BrokerSettings before;
     private final BrokerSettings after;
@@ -99,6 +122,11 @@ final class SettingHazards {
 
     /** Finds what holds for every broker of the scope, including those that will be added. */
     void checkValues(SettingsScope scope) {
+        if (value(before, scope, NAME_SERVERS).isPresent()
+                && value(after, scope, NAME_SERVERS).isEmpty()) {
+            groupsOf(
+                    "each broker.conf decides namesrvAddr again; if it lists only former name servers, clients find no route");
+        }
         for (Switch rule : switches) {
             Optional<String> old = value(before, scope, rule.key());
             Optional<String> now = value(after, scope, rule.key());
@@ -109,8 +137,8 @@ final class SettingHazards {
             }
         }
         for (Level rule : levels) {
-            Optional<Integer> old = value(before, scope, rule.key()).map(Integer::valueOf);
-            Optional<Integer> now = value(after, scope, rule.key()).map(Integer::valueOf);
+            Optional<Integer> old = value(before, scope, rule.key()).map(SettingHazards::levelOf);
+            Optional<Integer> now = value(after, scope, rule.key()).map(SettingHazards::levelOf);
             if (old.isPresent() && now.orElse(rule.lowest()) < old.get()) {
                 groupsOf(now.map(lower -> falls(rule, old.get(), lower)).orElse(exposesFile(rule.key(), rule.harm())));
             }
@@ -120,6 +148,12 @@ final class SettingHazards {
     /** Finds what depends on the present values and replicas of one group. */
     void checkGroup(BrokerGroup group, List<AgentStatus> agents) {
         SettingsScope scope = SettingsScope.of(group.key());
+        Optional<String> nameServers = value(after, scope, NAME_SERVERS);
+        if (nameServers.isPresent()
+                && !nameServers.equals(value(before, scope, NAME_SERVERS))
+                && agents.stream().anyMatch(agent -> leavesAll(agent, NameServerList.parse(nameServers.get())))) {
+            add("namesrvAddr keeps none of the working name servers, so clients that ask those find no route", group);
+        }
         for (Level rule : levels) {
             Optional<String> old = value(before, scope, rule.key());
             Optional<String> now = value(after, scope, rule.key());
@@ -128,7 +162,7 @@ final class SettingHazards {
                     || group.replicas().values().stream().noneMatch(Replica::agent)) {
                 continue;
             }
-            int wanted = Integer.parseInt(now.get());
+            int wanted = levelOf(now.get());
             OptionalInt highest = agents.stream()
                     .filter(AgentStatus::hasDurability)
                     .map(AgentStatus::getDurability)
@@ -141,9 +175,10 @@ final class SettingHazards {
                         "no replica has reported its " + rule.key() + "; if it is above " + wanted + ", " + rule.harm(),
                         group);
             }
-            if (!rule.key().equals(RETENTION)) {
+            if (REPLICA_COUNTS.contains(rule.key())) {
                 checkEnoughReplicas(rule.key(), wanted, group);
-            } else if (old.isEmpty()
+            } else if (rule.key().equals(RETENTION)
+                    && old.isEmpty()
                     && agents.stream().anyMatch(agent -> agent.getHealth().hasRetentionHold())) {
                 add(
                         "a replica keeps expired files now, and with an explicit fileReservedTime it no longer keeps them for consumers",
@@ -170,8 +205,23 @@ final class SettingHazards {
         }
     }
 
+    /** A broker that reaches no name server has no route to lose. */
+    private static boolean leavesAll(AgentStatus agent, List<String> nameServers) {
+        Set<String> working = new HashSet<>(agent.getDurability().getNameServersList());
+        agent.getHealth().getFailedChecksList().forEach(failed -> working.remove(failed.getAddress()));
+        return !working.isEmpty() && Collections.disjoint(working, nameServers);
+    }
+
+    /** The number that a value is, or else the number of its words, which for {@code messageDelayLevel} are the levels. */
+    private static int levelOf(String value) {
+        return value.matches("\\d{1,10}")
+                ? Math.clamp(Long.parseLong(value), 0, Integer.MAX_VALUE)
+                : value.split(" ", -1).length;
+    }
+
     private static String falls(Level rule, int from, int to) {
-        return rule.key() + " falls from " + from + " to " + to + ", so " + rule.harm();
+        return (rule.key().equals(DELAYS) ? "the number of delay levels" : rule.key()) + " falls from " + from + " to "
+                + to + ", so " + rule.harm();
     }
 
     private static String exposesFile(String key, String harm) {

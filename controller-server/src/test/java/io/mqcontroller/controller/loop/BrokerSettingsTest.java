@@ -234,6 +234,42 @@ class BrokerSettingsTest {
     }
 
     @Test
+    void aLowerLimitForMessagesIsHazardous() {
+        assertEquals("", hazards(CLUSTER, "maxMessageSize=8388608", "transactionCheckMax=15"));
+        assertTrue(hazards(CLUSTER, "maxMessageSize=8192").contains("falls from 4194304 to 8192"));
+        assertTrue(hazards(CLUSTER, "transactionCheckMax=1").contains("falls from 15 to 1"));
+        assertTrue(hazards(CLUSTER, "messageDelayLevel=1s 5s").contains("falls from 18 to 2"));
+        assertTrue(hazards(CLUSTER, "diskSpaceWarningLevelRatio=50").contains("sends fail"));
+
+        AgentStatus.Builder own = first.status.toBuilder();
+        own.getDurabilityBuilder().putClientSettings("maxMessageSize", "16777216");
+        first.status = own.build();
+        first.beat().value();
+        assertTrue(hazards(CLUSTER, "maxMessageSize=8388608").contains("falls from 16777216"));
+    }
+
+    @Test
+    void leavingEveryWorkingNameServerIsHazardous() {
+        AgentStatus.Builder using = first.status.toBuilder();
+        using.getDurabilityBuilder().addNameServers("a:1").addNameServers("lost:1");
+        using.getHealthBuilder().addFailedChecksBuilder().setAddress("lost:1");
+        first.status = using.build();
+        first.beat().value();
+
+        assertEquals("", hazards(CLUSTER, "namesrvAddr=a:1;b:1"));
+        assertTrue(hazards(CLUSTER, "namesrvAddr=b:1;lost:1").contains("clients that ask those"));
+
+        using.getHealthBuilder().addFailedChecksBuilder().setAddress("a:1");
+        first.status = using.build();
+        first.beat().value();
+        assertEquals("", hazards(CLUSTER, "namesrvAddr=b:1"));
+
+        assertEquals("", hazards(CLUSTER, "namesrvAddr"));
+        store(CLUSTER, "namesrvAddr=b:1");
+        assertTrue(hazards(CLUSTER, "namesrvAddr").startsWith("each broker.conf decides namesrvAddr again"));
+    }
+
+    @Test
     void everyKeyOfTheClassGuaranteeHasAHazardousValue() throws IOException {
         String table;
         try (InputStream in = Objects.requireNonNull(KeyClass.class.getResourceAsStream("key-classes.txt"))) {

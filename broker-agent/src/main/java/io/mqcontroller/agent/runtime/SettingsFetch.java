@@ -8,14 +8,16 @@ import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the leader for a group's central settings, for a broker that is starting. It dials all controllers concurrently, and any other
- * leader that they name. It does not wait for an election, because a broker must start without controllers.
+ * Asks the leader for a group's central settings, for a broker that is starting. It dials the current controllers concurrently, and any
+ * other leader that they name. It does not wait for an election, because a broker must start without controllers.
  */
 @NullMarked
 public final class SettingsFetch {
@@ -28,7 +30,8 @@ public final class SettingsFetch {
     private final ControllerAccess access;
     private final ClientFrame request;
     private final Map<String, Call> calls = new HashMap<>();
-    private boolean lookedUp;
+    private volatile boolean lookedUp;
+    private boolean responded;
     private boolean ended;
     private @Nullable ServerFrame decisive;
 
@@ -53,8 +56,12 @@ public final class SettingsFetch {
     public static Result run(
             Controllers controllers, ControllerAccess access, CentralSettingsRequest request, long timeoutMs) {
         SettingsFetch fetch = new SettingsFetch(controllers, access, request);
-        JobKind.LOOK_UP_HOST.execute(fetch::dialAll);
-        Wait.until(fetch::isOver, timeoutMs);
+        long beganNanos = System.nanoTime();
+        fetch.ask(controllers::current, timeoutMs);
+        if (fetch.hasFoundNoController()) {
+            // A former controller's address comes last, because it may belong to another cluster now, or never respond.
+            fetch.ask(controllers::addresses, timeoutMs - Clock.msSince(beganNanos));
+        }
         Optional<ServerFrame> served = fetch.end().filter(ServerFrame::hasCentralSettings);
         return new Result(
                 served.isPresent(),
@@ -62,11 +69,17 @@ public final class SettingsFetch {
                         .filter(settings -> settings.getRevision() > request.getRevision()));
     }
 
-    private void dialAll() {
-        controllers.addresses().forEach(this::dial);
-        synchronized (this) {
+    private void ask(Supplier<List<String>> addresses, long timeoutMs) {
+        lookedUp = false;
+        JobKind.LOOK_UP_HOST.execute(() -> {
+            addresses.get().forEach(this::dial);
             lookedUp = true;
-        }
+        });
+        Wait.until(this::isOver, timeoutMs);
+    }
+
+    private synchronized boolean hasFoundNoController() {
+        return !responded && isOver();
     }
 
     private synchronized void dial(String address) {
@@ -95,6 +108,7 @@ public final class SettingsFetch {
         } else {
             dial(response.getLeader().getAddress());
         }
+        responded = true;
         call.over = true;
     }
 

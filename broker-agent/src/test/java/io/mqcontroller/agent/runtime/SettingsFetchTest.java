@@ -2,10 +2,12 @@ package io.mqcontroller.agent.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mqcontroller.agent.core.ControllerList;
 import io.mqcontroller.proto.controller.CentralSettings;
 import io.mqcontroller.proto.controller.CentralSettingsRequest;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
@@ -42,6 +44,20 @@ class SettingsFetchTest {
         second.hold(settings);
 
         assertEquals(new SettingsFetch.Result(true, Optional.of(settings)), fetch(first.address(), NEVER_MS));
+    }
+
+    @Test
+    void aFormerControllersAddressIsAskedOnlyIfNoMemberServesTheRequest() throws IOException {
+        CentralSettings ofSeed = CentralSettings.newBuilder().setRevision(2).build();
+        first.hold(ofSeed);
+        new ControllersFile(store, List.of(first.address()))
+                .write(new ControllerList("", List.of(second.address()), true));
+
+        second.answer(false);
+        assertEquals(NOTHING, fetch(first.address(), 1_000));
+
+        second.end();
+        assertEquals(new SettingsFetch.Result(true, Optional.of(ofSeed)), fetch(first.address(), NEVER_MS));
     }
 
     @Test

@@ -14,14 +14,17 @@ mqcontroller_cluster: DefaultCluster  # brokerClusterName
 mqcontroller_controller_group: group1  # controllerDLegerGroup
 # The tools in bin act as the first operator. The controllers reject an operator that is no longer listed.
 mqcontroller_operators: [admin]
-# A run renews the certificates that expire within 30 days.
+# A run renews the certificates that expire within 30 days, without a restart.
 mqcontroller_certificate_days: 825
+# Renews all certificates now. Give it with -e.
+mqcontroller_renew_certificates: false
 
 # Whether brokers and name servers reject clients without TLS: true or false. By default a new cluster does, and an installed one keeps
 # the mode that its state directory records.
 mqcontroller_require_tls: ""
 
 # Keys that are added to the configuration files. A broker's replace those of conf/broker-safe.conf in mqcontroller_archive.
+# A central setting, which "mqctl config set --cluster" or "--group" stores, overrides a broker's key here.
 mqcontroller_controller_settings: {}
 mqcontroller_namesrv_settings: {}
 mqcontroller_broker_settings: {}
@@ -51,6 +54,8 @@ mqcontroller_kernel_settings:
 
 # Restart a broker even if its group then rejects writes, or a controller even if the others have no majority.
 mqcontroller_allow_downtime: false
+# How many machines may restart their brokers together, as far as the controllers' leader allows. Ansible needs as many forks.
+mqcontroller_parallel: 1
 # The time limit of each wait for the cluster, in minutes.
 mqcontroller_wait_minutes: 10
 # Further options of "mqctl group add", such as [--ordered=TOPIC].

@@ -10,7 +10,7 @@ def run(step, kind, machine, plan, contents):
     machine = Machine(decode(machine))
     if step == 'inspect':
         return inspect(machine)
-    method = getattr(Installer(machine, plan, decode(contents) if contents else {}), step)
+    method = getattr(Installer(machine, plan, decode(contents)), step)
     return method(kind) if kind else method()
 
 

@@ -17,9 +17,10 @@ def run_step(preview, step, inventory, inspections, run, kind, outdated, restart
     cluster = Cluster(inventory, state)
     return {
         'check': partial(check, inventory, state),
-        'claim': partial(state.claim, run),
-        'plan': partial(plan, inventory, state, preview),
+        'claim': lambda: state.claim(run['pid']),
+        'plan': lambda: plan(inventory, state, preview, run['scratch']),
         'join_controllers': cluster.join_controllers,
+        'announce': cluster.announce,
         'join_brokers': cluster.join_brokers,
         'roll': partial(cluster.roll, kind, outdated, restarted),
         'finish': cluster.finish,
@@ -31,7 +32,7 @@ def main():
         'step': {'required': True},
         'inventory': {'required': True, 'type': 'list', 'elements': 'str', 'no_log': True},
         'inspections': {'required': True, 'type': 'list', 'elements': 'dict'},
-        'run': {},
+        'run': {'type': 'dict'},
         'kind': {},
         'outdated': {'type': 'list', 'elements': 'str'},
         'restarted': {'type': 'list', 'elements': 'str'},

@@ -13,7 +13,7 @@
     step: prepare
     machine: "{{ mqcontroller_described }}"
     plan: "{{ mqcontroller_own_plan }}"
-    contents: "{{ lookup('file', mqcontroller_own_plan.contents) }}"
+    contents: "{{ mqcontroller_own_contents }}"
   when: mqcontroller_compared.changes | length > 0
 
 - name: Start the controllers
@@ -22,7 +22,7 @@
     kind: controller
     machine: "{{ mqcontroller_described }}"
     plan: "{{ mqcontroller_own_plan }}"
-    contents: "{{ lookup('file', mqcontroller_own_plan.contents) }}"
+    contents: "{{ mqcontroller_own_contents }}"
   when: "'controllers' in group_names"
   register: mqcontroller_started_controller
 
@@ -45,7 +45,7 @@
     kind: namesrv
     machine: "{{ mqcontroller_described }}"
     plan: "{{ mqcontroller_own_plan }}"
-    contents: "{{ lookup('file', mqcontroller_own_plan.contents) }}"
+    contents: "{{ mqcontroller_own_contents }}"
   when: "'nameservers' in group_names"
   register: mqcontroller_started_namesrv
 
@@ -55,13 +55,23 @@
     kind: broker
     machine: "{{ mqcontroller_described }}"
     plan: "{{ mqcontroller_own_plan }}"
-    contents: "{{ lookup('file', mqcontroller_own_plan.contents) }}"
+    contents: "{{ mqcontroller_own_contents }}"
   when: "'brokers' in group_names"
   register: mqcontroller_started_broker
 
 - name: Wait for the brokers, and replace lost ones
   mqcontroller_workstation:
     step: join_brokers
+    inventory: "{{ mqcontroller_inventory }}"
+    inspections: "{{ mqcontroller_inspections }}"
+  run_once: true  # noqa: run-once[task]
+  delegate_to: localhost
+  vars: {ansible_become: false}
+
+# Only now can the controllers see whether a broker holds central settings that they have lost.
+- name: Announce the name servers and the controllers' zones
+  mqcontroller_workstation:
+    step: announce
     inventory: "{{ mqcontroller_inventory }}"
     inspections: "{{ mqcontroller_inspections }}"
   run_once: true  # noqa: run-once[task]
@@ -76,7 +86,7 @@
   ansible.builtin.import_tasks: roll.yml
   vars: {mqcontroller_kind: broker}
 
-- name: Open new groups, and wait until the cluster is healthy
+- name: Verify the certificates, open new groups, and wait until the cluster is healthy
   mqcontroller_workstation:
     step: finish
     inventory: "{{ mqcontroller_inventory }}"
@@ -91,6 +101,7 @@
     step: verify
     machine: "{{ mqcontroller_described }}"
     plan: "{{ mqcontroller_own_plan }}"
+    contents: "{{ mqcontroller_own_contents }}"
 
 - name: Show how to use the cluster
   ansible.builtin.debug:

@@ -26,11 +26,12 @@
   ansible.builtin.include_tasks: java.yml
   when: mqcontroller_inspected.packages | length > 0 and not ansible_check_mode
 
-- name: Generate the certificates and the files
+- name: Generate the certificates and the machines' directories
   mqcontroller_workstation:
     step: plan
     inventory: "{{ mqcontroller_inventory }}"
     inspections: "{{ mqcontroller_inspections }}"
+    run: "{{ lookup('mqcontroller_run') }}"
   run_once: true  # noqa: run-once[task]
   delegate_to: localhost
   vars: {ansible_become: false}
@@ -41,6 +42,7 @@
     step: compare
     machine: "{{ mqcontroller_described }}"
     plan: "{{ mqcontroller_own_plan }}"
+    contents: "{{ mqcontroller_own_contents }}"
   register: mqcontroller_compared
 
 - name: List the changes

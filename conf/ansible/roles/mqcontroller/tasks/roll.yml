@@ -1,5 +1,5 @@
 ---
-# One turn for each outdated service, and a last one that finishes the roll.
+# At most one turn for each outdated machine, and a last one that finishes the roll.
 - name: Restart in turn each outdated {{ mqcontroller_kind }}
   ansible.builtin.include_tasks: turn.yml
   vars:
@@ -8,4 +8,3 @@
          | map(attribute='outdated', default=[]) | flatten }}
   loop: "{{ range(mqcontroller_outdated | length + 1) | list if mqcontroller_outdated else [] }}"
   loop_control: {loop_var: mqcontroller_turn}
-  run_once: true  # noqa: run-once[task]

@@ -10,15 +10,15 @@
   run_once: true  # noqa: run-once[task]
   delegate_to: localhost
   vars: {ansible_become: false}
+  # A turn that releases no machine has finished the roll. The later turns are skipped, and their result releases none either.
+  when: mqcontroller_turn == 0 or mqcontroller_next.released | default([]) | length > 0
   register: mqcontroller_next
 
 - name: Restart the {{ mqcontroller_kind }}
   mqcontroller_machine:
     step: restart
     kind: "{{ mqcontroller_kind }}"
-    machine: "{{ hostvars[item].mqcontroller_described }}"
-    plan: "{{ mqcontroller_plan.machines[item] }}"
-    contents: "{{ lookup('file', mqcontroller_plan.machines[item].contents) }}"
-  loop: "{{ mqcontroller_next.released }}"
-  run_once: true  # noqa: run-once[task]
-  delegate_to: "{{ item }}"
+    machine: "{{ mqcontroller_described }}"
+    plan: "{{ mqcontroller_own_plan }}"
+    contents: "{{ mqcontroller_own_contents }}"
+  when: inventory_hostname in mqcontroller_next.released | default([])

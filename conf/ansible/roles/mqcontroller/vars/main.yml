@@ -12,7 +12,7 @@ mqcontroller_variables:
   replaces_broker: "{{ mqcontroller_replaces_broker | default('') }}"
   inventory: "{{ inventory_file }}"
   inventory_sources: "{{ ansible_inventory_sources }}"
-  # The release that holds this role provides mqctl and the units, whichever release the machines run.
+  # The release that holds this role provides mqctl, the units and the machines' script, whichever release the machines run.
   home: "{{ (role_path ~ '/../../../..') | realpath }}"
   archive: "{{ mqcontroller_archive }}"
   archive_checksum: "{{ mqcontroller_archive_checksum }}"
@@ -23,6 +23,7 @@ mqcontroller_variables:
   controller_group: "{{ mqcontroller_controller_group }}"
   operators: "{{ mqcontroller_operators }}"
   certificate_days: "{{ mqcontroller_certificate_days }}"
+  renew_certificates: "{{ mqcontroller_renew_certificates | bool }}"
   require_tls: "{{ '' if mqcontroller_require_tls in ['', none] else mqcontroller_require_tls | bool }}"
   # An inventory may still set this variable instead of the broker's key failUnconfirmedSends.
   fail_unconfirmed_sends: "{{ mqcontroller_fail_unconfirmed_sends | bool if mqcontroller_fail_unconfirmed_sends is defined else '' }}"
@@ -40,6 +41,7 @@ mqcontroller_variables:
   packages: "{{ mqcontroller_packages }}"
   kernel_settings: "{{ mqcontroller_kernel_settings }}"
   allow_downtime: "{{ mqcontroller_allow_downtime | bool }}"
+  parallel: "{{ mqcontroller_parallel }}"
   wait_minutes: "{{ mqcontroller_wait_minutes }}"
   group_add_options: "{{ mqcontroller_group_add_options }}"
   roll_options: "{{ mqcontroller_roll_options }}"
@@ -50,3 +52,4 @@ mqcontroller_inventory: "{{ ansible_play_hosts_all | map('extract', hostvars, 'm
 mqcontroller_inspections: "{{ ansible_play_hosts_all | map('extract', hostvars, 'mqcontroller_inspected') | list }}"
 
 mqcontroller_own_plan: "{{ mqcontroller_plan.machines[inventory_hostname] }}"
+mqcontroller_own_contents: "{{ lookup('file', mqcontroller_own_plan.contents) }}"

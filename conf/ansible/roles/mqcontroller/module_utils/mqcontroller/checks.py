@@ -13,7 +13,7 @@ from .state import State
 from .system import Failure, attempt
 
 COMMON_VARIABLES = ('archive', 'rocketmq_archive', 'state_dir', 'cluster', 'controller_group', 'operators', 'certificate_days',
-                    'controller_settings', 'restore')
+                    'renew_certificates', 'controller_settings', 'restore')
 
 
 def check_inventory(inventory):

@@ -1,19 +1,19 @@
 """Changes and checks the running cluster, from the workstation."""
 import json
 import re
-import socket
-import ssl
 import struct
 import time
 from shlex import quote
+from typing import Iterator
 
-from .system import Failure, attempt, read, remove, run, wait, write
+from .inputs import Inputs, recommended_settings
+from .inventory import ZONES, Service
+from .probes import cluster_info, groups_with_master, presented_certificate
+from .system import Failure, attempt, fingerprints, read, remove, run, spell, wait, write
 
 # Exit codes of mqctl after which nothing has changed. Their causes often pass, as just after a controller's restart.
 UNAVAILABLE, PRECONDITION = 3, 4
 RETRY_SECONDS = 60
-
-GET_BROKER_CLUSTER_INFO = 106
 
 
 class Cluster:
@@ -70,6 +70,31 @@ class Cluster:
                             f' a new one, or run "mqctl node remove {name} --yes".' for name in others))
         return {'changed': bool(joining)}
 
+    def _inputs(self) -> Inputs:
+        return Inputs(self.inventory, recommended_settings(self.inventory, self.state.archives()['mqcontroller']['path']))
+
+    def announce(self) -> dict:
+        """Gives the running services the lists that follow from the machines. Their files have them only for the next start."""
+        inputs = self._inputs()
+        if inputs.is_old_release:
+            return {}
+        zones = self._mqctl('config', 'set', ZONES, self.inventory.controller_zones())
+        changed = self._set_name_servers(inputs.central_namesrv_addr)
+        return {'changed': changed or any(controller['changed'] for controller in zones['controllers'])}
+
+    def _set_name_servers(self, addresses: str) -> bool:
+        change = ['config', *(['set', 'namesrvAddr', addresses] if addresses else ['unset', 'namesrvAddr']),
+                  '--cluster', str(self.inventory.common.cluster)]
+        forecast = self._mqctl(*change, '--dry-run')
+        if all(entry.get('before') == entry.get('value') for entry in forecast['changes']):
+            return False
+        # The inventory decides the name servers, but not that brokers discard settings which restored controllers have lost.
+        hazards = [hazard for hazard in forecast['hazards'] if 'namesrvAddr' not in hazard]
+        if hazards:
+            raise Failure(*hazards, f'To accept that, run "mqctl {" ".join(map(quote, change))} --yes". Then repeat the run.')
+        # Exit code 1 says that a broker has not applied the list. It may need its restart, and the last step checks all routes.
+        return self._mqctl(*change, *(['--yes'] if forecast['hazards'] else []), accepted=(0, 1))['changed']
+
     def join_brokers(self):
         replicas = {}
 
@@ -106,7 +131,7 @@ class Cluster:
         return {'changed': changed, 'warnings': warnings}
 
     def roll(self, kind, outdated, restarted):
-        """Waits for the service that was restarted last, and releases the next one, if there is one."""
+        """Waits for the machines that were restarted last, and releases the next ones, if there are any."""
         services = [service for service in self.inventory.services(kind) if service.machine.name in outdated]
         if kind == 'namesrv':
             released = self._next_name_server([service for service in services if service.machine.name not in restarted])
@@ -122,21 +147,33 @@ class Cluster:
 
         progress = self.state.progress_file(kind)
         protected = [service for service in services if not service.machine.allow_downtime]
-        if not resume and protected and protected != services:
+
+        def downtime() -> 'list[str]':
             obstacles = roll(protected, '--dry-run', '--start-over', accepted=(0, PRECONDITION))['obstacles']
-            downtime = [text.replace('--allow-', 'mqcontroller_allow_') for text in obstacles if '--allow-downtime' in text]
-            if downtime:
-                raise Failure(*downtime)
+            return [text.replace('--allow-', 'mqcontroller_allow_') for text in obstacles if '--allow-downtime' in text]
+
+        if not resume:
+            self._end_interrupted_drains()
+        if not resume and protected and protected != services:
+            # The leader also objects while a slave lags, or just after its own election.
+            wait(downtime, min(self.seconds, RETRY_SECONDS), advice='Fix the cause or permit the downtime')
         if not resume and not any(map(self.state.is_interrupted, services)):
             # An earlier roll may have stopped at a machine that has been replaced since.
             remove(progress)
         # The inventory may have changed since an interruption, so the processes decide what is left, not the earlier progress.
         report = roll(services, '--yes', '--resume' if resume else '--start-over', '--state', progress, self.wait_option,
+                      *([f'--parallel={min(service.machine.parallel for service in services)}'] if kind == 'broker' else []),
                       *([] if protected == services else ['--allow-downtime']), *services[0].machine.roll_options)
-        return [service for service in services if service.host.lower() == report.get('next', '').lower()]
+        released = {host.lower() for host in report.get('nextMachines', [])}
+        return [service for service in services if service.host.lower() in released]
+
+    def _end_interrupted_drains(self) -> None:
+        """A drained machine counts as gone, so the leader would let no other controller stop. The brokers' roll drains it again."""
+        for host in sorted({broker.host for broker in self.inventory.brokers if self.state.is_interrupted(broker)}):
+            self._mqctl('undrain', '--machine', host)
 
     def _next_name_server(self, waiting):
-        """Brokers register with a new name server only after their own restart. One without routes restarts first."""
+        """Brokers may register with a new name server only after their own restart. One without routes restarts first."""
         known = [server for server in self.inventory.name_servers
                  if all(server.endpoint in broker.installed.get('namesrvAddr', server.endpoint).split(';')
                         for broker in self.inventory.brokers)]
@@ -152,7 +189,25 @@ class Cluster:
             except (OSError, struct.error) as error:
                 yield f'The name server {server.endpoint} does not respond ({error}). See "journalctl -u mqnamesrv" there.'
 
+    def _stale_certificates(self) -> Iterator[str]:
+        for server in (service for machine in self.inventory.machines for service in machine.services.values()):
+            advice = f'See "journalctl -u {server.unit}" there.'
+            try:
+                if [presented_certificate(server)] != fingerprints(self.state.secured / server.holder / 'cert.pem')[:1]:
+                    yield f'{server.endpoint} does not present the certificate of {self.state.secured / server.holder}. {advice}'
+            except OSError as error:
+                yield f'The workstation gets no certificate from {server.endpoint} ({error}). Check the firewall. {advice}'
+
+    def _overridden_settings(self) -> 'set[str]':
+        if self._inputs().is_old_release:
+            return set()
+        central = self._mqctl('config', 'show', '--cluster', self.inventory.common.cluster)['settings']
+        return {f'The central setting {entry["key"]} of {entry["group"] or entry["cluster"]} overrides the inventory\'s value.'
+                ' Remove one of them.'
+                for entry in central for broker in self.inventory.brokers if overrides(entry, broker)}
+
     def finish(self):
+        wait(self._stale_certificates, self.seconds)
         wait(lambda: self._missing_routes(self.inventory.name_servers), self.seconds)
         wait(self._troubles, self.seconds)
         opened = read(self.state.opened_groups).splitlines() or self.inventory.groups
@@ -160,10 +215,11 @@ class Cluster:
             if group not in opened:
                 self._open(group)
         state = self.state
+        drained = [f'The broker {replica["address"]} is drained. Run "mqctl undrain" when its maintenance is over.'
+                   for group in self._own(self._mqctl('group', 'list')) for replica in group['replicas'] if replica['drained']]
         return {
             'changed': write(state.opened_groups, '\n'.join(self.inventory.groups) + '\n'),
-            'warnings': [f'The broker {replica["address"]} is drained. Run "mqctl undrain" when its maintenance is over.'
-                         for group in self._own(self._mqctl('group', 'list')) for replica in group['replicas'] if replica['drained']],
+            'warnings': drained + sorted(self._overridden_settings()),
             'summary': [
                 f'Name servers: {self.inventory.namesrv_addr}',
                 f'CA for applications and browsers: {state.ca}',
@@ -191,21 +247,6 @@ class Cluster:
         self._mqctl(*add, '--yes')
 
 
-def cluster_info(server, ca):
-    """Asks one name server for its brokers. "mqadmin clusterList" would also contact each of them, in a new JVM for each poll."""
-    tls = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    # All name servers share one certificate, which names no host.
-    tls.check_hostname = False
-    tls.load_verify_locations(ca)
-    header = json.dumps({'code': GET_BROKER_CLUSTER_INFO, 'flag': 0, 'opaque': 1, 'language': 'PYTHON'}).encode()
-    with tls.wrap_socket(socket.create_connection((server.host, server.port), timeout=10)) as connection:
-        connection.sendall(struct.pack('>II', 4 + len(header), len(header)) + header)
-        with connection.makefile('rb') as response:
-            length, header_length = struct.unpack('>II', response.read(8))
-            return response.read(length - 4)[header_length:].decode()
-
-
-def groups_with_master(info):
-    """RocketMQ may write the broker ids without quotes, which is not JSON."""
-    table = json.loads(re.sub(r'([{,])(-?\d+):', r'\1"\2":', info or '{}')).get('brokerAddrTable', {})
-    return {name for name, group in table.items() if '0' in group['brokerAddrs']}
+def overrides(central: dict, broker: Service) -> bool:
+    return (central['group'] in (None, '', broker.group) and central['key'] in broker.settings
+            and spell(broker.settings[central['key']]) != central['value'])

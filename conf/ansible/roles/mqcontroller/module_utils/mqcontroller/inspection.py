@@ -5,14 +5,16 @@ import pwd
 import re
 import shutil
 
-from .inventory import ETC, HEADER, LISTS, STORE_KEYS, TOKEN, Service
+from .inventory import ETC, LISTS, REPLICATION_TLS, STORE_KEYS, TOKEN, ZONES, Service
 from .process import Process, listeners
 from .system import attempt, fingerprints, format_value, parse_settings, read
 
 SYSTEMD_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 HIDDEN_FROM_SERVICES = ('/home/', '/root/', '/tmp/', '/var/tmp/')
 REPORTED_KEYS = (TOKEN, 'controllerDLegerPeers', 'controllerDLegerSelfId', 'controllerInitialClusterState', 'minInSyncReplicas',
-                 'namesrvAddr')
+                 'namesrvAddr', REPLICATION_TLS)
+# The script's override of a unit, and that of the playbooks up to 0.7.0, which the script replaces.
+OWN_OVERRIDES = ('10-install.conf', 'ansible.conf')
 
 
 def inspect(machine):
@@ -76,7 +78,7 @@ def java_packages(os_release):
 
 
 def is_ours(service):
-    return os.path.exists(service.override) or read(service.conf).startswith(HEADER)
+    return any(os.path.exists(f'{service.overrides}/{name}') for name in OWN_OVERRIDES)
 
 
 def has_store(directories):
@@ -119,7 +121,8 @@ def conflicts(service, installed, process):
     if service.kind == 'controller':
         file = f'{service.settings["controllerStorePath"]}/changed-at-run-time.conf'
         for key, value in parse_settings(read(file)).items():
-            if key in service.settings and value != format_value(service.settings[key]):
+            # The playbook sets the zones at run time itself.
+            if key != ZONES and key in service.settings and value != format_value(service.settings[key]):
                 yield f'{file} overrides the inventory\'s {key}. Make them agree, in the inventory or with "mqctl config set".'
 
 
@@ -155,6 +158,6 @@ def warnings(machine):
     for absence, service in candidates.items():
         if service.name not in machine.services and is_ours(service) and Process(service).running:
             yield f'{machine.name} runs {service.unit}, but {absence}. The playbook neither updates nor stops it.'
-        for path in glob.glob(os.path.dirname(service.override) + '/*.conf'):
-            if path != service.override and re.search('ExecStart=|JAVA_|ROCKETMQ_HOME', read(path)):
+        for path in glob.glob(f'{service.overrides}/*.conf'):
+            if os.path.basename(path) not in OWN_OVERRIDES and re.search('ExecStart=|JAVA_|ROCKETMQ_HOME', read(path)):
                 yield f'{machine.name}: {path} may override the inventory.'

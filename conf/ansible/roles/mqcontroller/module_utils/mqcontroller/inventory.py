@@ -8,9 +8,9 @@ from .system import Failure
 ETC = '/etc/mqcontroller'
 UNITS = '/etc/systemd/system'
 RELEASES = '/opt/mqcontroller-releases'
-KERNEL_SETTINGS = '/etc/sysctl.d/60-mqbroker.conf'
 HEADER = '# Written by Ansible'
 TOKEN = 'controllerClusterToken'
+ZONES = 'controllerZones'
 
 # The inventory's list for each kind of service.
 LISTS = {'controller': 'controllers', 'namesrv': 'nameservers', 'broker': 'brokers'}
@@ -39,11 +39,12 @@ class Machine:
                 raise Failure(f'mqcontroller_{name} must have the form [first, second].')
         try:
             self.wait_seconds = float(self.wait_minutes) * 60
+            self.parallel = int(self.parallel)
             self.services = {kind: Service(self, kind) for kind, name in LISTS.items() if name in self.lists}
             if 'broker' in self.services and self.second_group:
                 self.services[SECOND_BROKER] = Service(self, 'broker', second=True)
         except ValueError as error:
-            raise Failure(f'mqcontroller_wait_minutes and the ports in the settings must be numbers: {error}') from error
+            raise Failure(f'mqcontroller_wait_minutes, mqcontroller_parallel and the ports in the settings must be numbers: {error}') from error
 
     def services_of(self, kind: str) -> 'list[Service]':
         return [service for service in self.services.values() if service.kind == kind]
@@ -57,9 +58,9 @@ class Service:
         self.kind = kind
         self.name = SECOND_BROKER if second else kind
         self.unit = f'mq{self.name}'
-        self.program = self.user = f'mq{kind}'
+        self.user = f'mq{kind}'
         self.conf = f'{ETC}/{self.name}.conf'
-        self.override = f'{UNITS}/{self.unit}.service.d/ansible.conf'
+        self.overrides = f'{UNITS}/{self.unit}.service.d'
         self.found = machine.found.get('services', {}).get(self.name, {})
         self.installed = self.found.get('settings', {})
         if kind == 'controller':
@@ -130,6 +131,10 @@ class Inventory:
 
     def http_endpoints(self):
         return [f'{service.host}:{service.ports(service.settings)[1]}' for service in self.controllers]
+
+    def controller_zones(self) -> str:
+        zones = ';'.join(f'{service.machine.id}:{service.machine.zone}' for service in self.controllers if service.machine.zone)
+        return str(self.common.controller_settings.get(ZONES, zones))
 
     def path(self, name):
         return self.file.parent / Path(name).expanduser()

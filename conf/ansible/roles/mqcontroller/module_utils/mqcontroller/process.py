@@ -5,8 +5,6 @@ import os
 
 from .system import parse_settings, read, run
 
-# The environment variable in which each start of a service records the digest of its unit and its files.
-STARTED_WITH = 'STARTED_WITH'
 TCP_LISTEN = '0A'
 
 
@@ -20,14 +18,10 @@ class Process:
     """Holds the state of a service at one moment."""
 
     def __init__(self, service):
-        self.service = service
         unit = parse_settings(run('systemctl', 'show', '--property=ActiveState,MainPID,FragmentPath', service.unit))
         self.pid = int(unit['MainPID'])
         self.running = self.pid != 0 and unit['ActiveState'] == 'active'
         self.unit_file = unit.get('FragmentPath')
-
-    def runs(self, digest):
-        return self.running and f'{STARTED_WITH}={digest}' in read(f'/proc/{self.pid}/environ').split('\0')
 
     def ports(self):
         files = set()
@@ -35,8 +29,3 @@ class Process:
             with contextlib.suppress(FileNotFoundError, ProcessLookupError):
                 files.add(os.readlink(descriptor))
         return {port for name, port in listeners().items() if name in files}
-
-    def may_serve(self):
-        """A service that fails at each start is often active, but has no port. In doubt it serves, and waits for its turn to restart."""
-        port = self.service.ports(parse_settings(read(self.service.conf)))[0]
-        return self.running and (port in listeners().values() or bool(self.ports()))

@@ -82,8 +82,8 @@ class State:
         progress = dict(re.findall(r'(?m)^([^#].*)=(.*)$', read(self.progress_file(service.kind)).replace('\\', '')))
         return progress.get(service.machine.id if service.kind == 'controller' else service.host.lower(), 'done') != 'done'
 
-    def claim(self, run):
-        """Creates the directory, and locks it until the process "run" has exited, however that happens."""
+    def claim(self, pid: int) -> dict:
+        """Creates the directory, and locks it until that process has exited, however that happens."""
         self.work.mkdir(0o700, parents=True, exist_ok=True)
         write(self.work / '.gitignore', '*\n')
         # Any other directory may also hold the operator's own files.
@@ -100,7 +100,7 @@ class State:
                 wait(obstacles, 3, interval=0.5)
             except Failure as failure:
                 raise Failure(failure.args[0]) from failure
-            write(self.run_file, run)
-            subprocess.Popen(['sh', '-c', 'while kill -0 "$0"; do sleep 1; done', run], start_new_session=True,
+            write(self.run_file, str(pid))
+            subprocess.Popen(['sh', '-c', 'while kill -0 "$0"; do sleep 1; done', str(pid)], start_new_session=True,
                              stdin=subprocess.DEVNULL, stdout=lock, stderr=subprocess.DEVNULL)
         return {}

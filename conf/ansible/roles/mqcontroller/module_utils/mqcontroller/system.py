@@ -18,7 +18,7 @@ class Failure(Exception):
 
 
 def respond(module, step):
-    # The services must be able to read their software and units, whatever the login's umask.
+    # A file gets the mode that its step names, whatever the login's umask.
     os.umask(0o022)
     try:
         result = step(**module.params)
@@ -51,7 +51,7 @@ def read(path):
         return ''
 
 
-def write(path, text, mode=0o644, owner=None, group=None):
+def write(path, text, mode=0o644):
     """Replaces a file atomically, and returns whether its content has changed."""
     path = Path(path)
     changed = read(path) != text
@@ -62,8 +62,6 @@ def write(path, text, mode=0o644, owner=None, group=None):
         file.write(text.encode())
         file.flush()
         os.fsync(file.fileno())
-    if owner:
-        shutil.chown(draft, owner, group)
     draft.replace(path)
     return changed
 
@@ -77,8 +75,12 @@ def parse_settings(text):
     return dict(re.findall(r'(?m)^[ \t]*([\w.]+)[ \t]*=[ \t]*(.*?)[ \t\r]*$', text))
 
 
+def spell(value: object) -> str:
+    return str(value).lower() if isinstance(value, bool) else str(value)
+
+
 def format_value(value):
-    return str(value).lower() if isinstance(value, bool) else str(value).replace('\\', '\\\\')
+    return spell(value).replace('\\', '\\\\')
 
 
 def format_settings(settings):
@@ -103,7 +105,7 @@ def read_packed(archive: str, name: str) -> str:
 
 
 def unpack(archive, target):
-    """Unpacks the one directory of an archive, readable for all users. The target appears only when it is complete."""
+    """Unpacks the one directory of an archive, for the workstation's mqadmin. The target appears only when it is complete."""
     draft = Path(f'{target}.new')
     shutil.rmtree(draft, ignore_errors=True)
     draft.mkdir(parents=True)
@@ -114,22 +116,17 @@ def unpack(archive, target):
                 tar.extractall(draft)
         else:
             with zipfile.ZipFile(archive) as zipped:
-                for entry in zipped.infolist():
-                    os.chmod(zipped.extract(entry, draft), 0o700 if entry.is_dir() else entry.external_attr >> 16 & 0o700)
+                zipped.extractall(draft)
         top, = (path for path in draft.iterdir() if (path / 'bin').is_dir())
     except (tarfile.TarError, zipfile.BadZipFile, EOFError, ValueError) as error:
         raise Failure(f'{archive} is not a tar or zip archive with one release in one directory ({error}). Replace it.') from error
-    for path in draft.rglob('*'):
-        if not path.is_symlink():
-            os.chown(path, os.geteuid(), os.getegid())
-            path.chmod(0o755 if path.stat().st_mode & 0o100 else 0o644)
     top.rename(target)
     shutil.rmtree(draft)
 
 
-def attempt(*command, owner=None, **environment):
+def attempt(*command, owner=None):
     """Runs a program, at most as long as the process "owner" lives. Ansible's workers can outlive an interrupted run."""
-    with subprocess.Popen([str(word) for word in command], env={**os.environ, **environment}, stdin=subprocess.DEVNULL,
+    with subprocess.Popen([str(word) for word in command], stdin=subprocess.DEVNULL,
                           stdout=subprocess.PIPE, stderr=subprocess.PIPE, encoding='utf-8', errors='replace') as process:
         try:
             while True:
@@ -142,14 +139,14 @@ def attempt(*command, owner=None, **environment):
             process.kill()
 
 
-def run(*command, **environment):
-    result = attempt(*command, **environment)
+def run(*command):
+    result = attempt(*command)
     if result.returncode != 0:
         raise Failure(f'"{" ".join(result.args)}" exited with {result.returncode}:', *(result.stdout + result.stderr).splitlines()[-20:])
     return result.stdout
 
 
-def wait(obstacles, seconds, interval=2):
+def wait(obstacles, seconds, interval=2, advice='Fix the cause or raise mqcontroller_wait_minutes'):
     """Polls a function until it yields no obstacle."""
     deadline = time.monotonic() + seconds
     while True:
@@ -157,5 +154,5 @@ def wait(obstacles, seconds, interval=2):
         if not remaining:
             return
         if time.monotonic() > deadline:
-            raise Failure(*remaining, f'Gave up after {seconds:.0f} s. Fix the cause or raise mqcontroller_wait_minutes, and repeat the run.')
+            raise Failure(*remaining, f'Gave up after {seconds:.0f} s. {advice}, and repeat the run.')
         time.sleep(interval)

@@ -27,6 +27,7 @@ class ManualCoverageTest {
         playbook.install(Checkout.root());
         playbook.upgrade();
         playbook.replaceThirdMachine("");
+        playbook.renewCertificates();
         playbook.removeOperator();
         playbook.restore();
         // A recovery from an operator's error. MessageLossIT runs both commands.

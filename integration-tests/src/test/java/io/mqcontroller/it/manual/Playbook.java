@@ -2,6 +2,7 @@ package io.mqcontroller.it.manual;
 
 import static io.mqcontroller.it.manual.Site.CONTROLLERS;
 import static io.mqcontroller.it.manual.Site.WORKSTATION;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.mqcontroller.it.application.ShortTimers;
@@ -9,6 +10,7 @@ import io.mqcontroller.it.controller.ControllerCluster;
 import io.mqcontroller.it.manual.Manual.Procedure;
 import io.mqcontroller.it.process.Checkout;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -89,6 +91,13 @@ public final class Playbook {
         run();
     }
 
+    public void renewCertificates() {
+        writeVariables();
+        manual.open("operations.md#renew-certificates-with-the-playbook")
+                .next("mqcontroller_renew_certificates")
+                .shows("PLAY RECAP");
+    }
+
     /** Removes bob, and changes the password that he knows. It takes effect with the next run. */
     public void removeOperator() {
         set("mqcontroller_operators", "[admin]");
@@ -115,6 +124,31 @@ public final class Playbook {
     public void assertRunChangesNothing() {
         String output = run();
         assertFalse(Pattern.compile("changed=[1-9]").matcher(output).find(), output);
+    }
+
+    public void assertNoProcessRestarts(List<String> machines, Runnable procedure) {
+        List<String> before = processes(machines);
+        procedure.run();
+        assertEquals(before, processes(machines));
+    }
+
+    private List<String> processes(List<String> machines) {
+        String show = "systemctl show -p Id,MainPID,InvocationID mqcontroller mqnamesrv mqbroker";
+        return machines.stream()
+                .map(machine -> site.run(machine, show, "^MainPID=[1-9]"))
+                .toList();
+    }
+
+    /** Returns a checksum of the certificate that each controller, name server and broker of these machines presents. */
+    public List<String> presentedCertificates(List<String> machines) {
+        return site.run(WORKSTATION, """
+                        for host in %s; do for port in 9877 9876 10911; do
+                            python3 -c "import ssl; print(ssl.get_server_certificate(('$host', $port)))" > presented.pem
+                            cksum < presented.pem
+                        done; done
+                        """.formatted(String.join(" ", machines)))
+                .lines()
+                .toList();
     }
 
     private void use(Path checkout) {

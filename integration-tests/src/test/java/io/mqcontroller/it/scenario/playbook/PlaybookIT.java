@@ -2,6 +2,7 @@ package io.mqcontroller.it.scenario.playbook;
 
 import static io.mqcontroller.it.manual.Site.CONTROLLERS;
 import static io.mqcontroller.it.manual.Site.WORKSTATION;
+import static java.util.function.Predicate.not;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Installs the previous release with its own playbook, and takes it through faults, an upgrade and growth, under the reference application. */
+/** Installs the previous release with its own playbook, and takes it through an upgrade, a renewal, faults and growth, under the reference application. */
 @NullMarked
 @Tag("network")
 @Tag("exclusive")
@@ -72,6 +73,7 @@ class PlaybookIT {
         installation.createUser(application);
 
         application.during("upgrade", this::upgrade);
+        application.during("renew", this::renew);
         application.during(
                 "kill",
                 () -> failOver(master -> site.run(master, "systemctl kill --kill-who=main --signal=KILL mqbroker")));
@@ -93,6 +95,7 @@ class PlaybookIT {
         assertPrometheusScrapes();
         runRunbooks();
         application.assertNoSendFailedIn("upgrade");
+        application.assertNoSendFailedIn("renew");
     }
 
     /** Changes the release, a setting and all certificates. */
@@ -119,6 +122,16 @@ class PlaybookIT {
                 report);
     }
 
+    /** No certificate is due after the upgrade. */
+    private void renew() {
+        List<String> before = playbook.presentedCertificates(CONTROLLERS);
+
+        playbook.assertNoProcessRestarts(CONTROLLERS, playbook::renewCertificates);
+
+        List<String> after = playbook.presentedCertificates(CONTROLLERS);
+        assertEquals(9, after.stream().filter(not(before::contains)).count(), before + " and then " + after);
+    }
+
     private void failOver(Consumer<String> fault) {
         String master = replicas.master();
         fault.accept(master);
@@ -139,10 +152,9 @@ class PlaybookIT {
                 sed -i 's/10.0.0.3: {mqcontroller_id: n2}/%1$s: {mqcontroller_id: n3, mqcontroller_replaces: n2, mqcontroller_zone: c}/' inventory.yml
                 echo '    %1$s: {mqcontroller_group: broker-b}' >> inventory.yml
                 """.formatted(SPARE));
-        String output = playbook.run();
+        playbook.assertNoProcessRestarts(CONTROLLERS, playbook::run);
         site.run(WORKSTATION, "mqctl group expect broker-b --replicas 1");
 
-        assertFalse(output.contains("Restart the broker]"), output);
         assertEquals(
                 "n0 n1 n3",
                 site.run(WORKSTATION, "mqctl node list -o plain | grep -P '\\tvoter\\t' | cut -f1 | sort | xargs")

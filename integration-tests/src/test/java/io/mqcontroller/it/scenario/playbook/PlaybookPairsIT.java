@@ -1,12 +1,14 @@
 package io.mqcontroller.it.scenario.playbook;
 
 import static io.mqcontroller.it.manual.Site.WORKSTATION;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mqcontroller.it.manual.Manual;
 import io.mqcontroller.it.manual.NamespaceSite;
 import io.mqcontroller.it.manual.Playbook;
 import io.mqcontroller.it.process.Checkout;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,7 +24,16 @@ class PlaybookPairsIT {
             Playbook playbook = new Playbook(new Manual(site));
             playbook.install(Checkout.root(), "inventory-two-replicas.yml");
             playbook.setBrokerKey("maxMessageSize", "4096");
-            playbook.run();
+            // The two machines share their groups, so the leader must let only one of them stop.
+            playbook.set("mqcontroller_parallel", "2");
+            String output = playbook.run();
+            assertEquals(
+                    2,
+                    Pattern.compile("Restart the broker].*\n(skipping.*\n)*changed")
+                            .matcher(output)
+                            .results()
+                            .count(),
+                    output);
             playbook.assertRunChangesNothing();
             site.await(
                     WORKSTATION, "mqadmin getBrokerConfig -c DefaultCluster | grep -c 'maxMessageSize *= *4096'", "^4");

@@ -13,6 +13,7 @@ import io.mqcontroller.it.manual.NamespaceSite;
 import io.mqcontroller.it.manual.Playbook;
 import io.mqcontroller.it.manual.Site;
 import io.mqcontroller.it.process.Checkout;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
@@ -82,7 +83,7 @@ class PlaybookRerunIT {
     }
 
     private void interruptAndRollBack() {
-        playbook.interruptWhen("grep -Pzq 'Restart the broker.*\\nchanged' run.log");
+        playbook.interruptWhen("grep -Pzq 'Restart the broker.*\\n(skipping.*\\n)*changed' run.log");
         site.run(WORKSTATION, DRAINED);
 
         playbook.setBrokerKey("maxMessageSize", "2048");
@@ -114,9 +115,20 @@ class PlaybookRerunIT {
         site.powerOff(CONTROLLERS.get(2));
         playbook.fails("", "10.0.0.3 is unreachable");
         site.run(SPARE, "echo 'umask 077' > .bashrc");
+        List<String> survivors = CONTROLLERS.subList(0, 2);
+        List<String> certificates = playbook.presentedCertificates(survivors);
+        // This makes the certificates due, which are valid for 20 days.
+        playbook.set("mqcontroller_certificate_days", "825");
 
-        playbook.replaceThirdMachine(SPARE);
+        playbook.assertNoProcessRestarts(survivors, () -> playbook.replaceThirdMachine(SPARE));
 
+        assertTrue(Collections.disjoint(certificates, playbook.presentedCertificates(survivors)));
+        site.await(WORKSTATION, "mqadmin clusterList -n " + SPARE + ":9876 | grep -c " + Site.GROUP, "^3$");
+        site.run(WORKSTATION, "mqctl config diff; mqctl config show controllerZones", "n0:a;n1:b;n3:c");
+        survivors.forEach(machine -> site.run(
+                machine,
+                "grep -cE '^(namesrv|controller)Addr *=.*%s' /etc/mqcontroller/broker.conf".formatted(SPARE),
+                "^2$"));
         site.await(WORKSTATION, "mqctl group list", "3/3 +ok");
         site.await(WORKSTATION, "mqctl group describe " + Site.GROUP, "replicas \\d+,\\d+,\\d+: .*minInSyncReplicas=2");
         site.run(WORKSTATION, "! " + DRAINED);

@@ -157,7 +157,7 @@ final class ScriptedGroup {
     void maybeAddRisks() {
         slaves().stream().filter(ScriptedBroker::isAlive).findFirst().ifPresent(slave -> {
             if (random.nextInt(4) == 0) {
-                cluster.operate("drain", "--group", name, "--id", Long.toString(slave.id));
+                cluster.operate("drain", "--group", name, "--id", Long.toString(slave.id), "--allow-downtime");
                 drained.add(slave.id);
             }
             // A learner never becomes master, so its companion does not matter.

@@ -116,7 +116,10 @@ class ConsoleFollowersIT {
             group.broker(1).die();
             group.awaitMaster(2);
             page.go("machines");
-            page.perform("drain-machine-127.0.2.2");
+            // It is the group's last replica.
+            page.begin("drain-machine-127.0.2.2");
+            browser.click("#allow-downtime");
+            page.confirm();
             page.perform("undrain-machine-127.0.2.2");
             page.openGroup(SimulatedGroup.CLUSTER, group.name());
             page.perform("pause-group");

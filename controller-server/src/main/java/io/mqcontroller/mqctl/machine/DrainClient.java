@@ -106,16 +106,24 @@ public record DrainClient(Controllers controllers, DrainRequest selection) {
                 .filter(master -> !stuck.contains(master.getGroup()))
                 .forEach(master -> left.add(StopText.stillMaster(master)));
         for (DrainedController controller : reply.getControllersList()) {
-            if (controller.getLeads() && !(allowDowntime && NodeCommand.Change.voters(controllers) < 2)) {
+            if (controller.getLeads() && !(allowDowntime && mustKeepLeading(controller))) {
                 left.add(StopText.stillLeader(controller));
             }
         }
         return left.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", left));
     }
 
+    /** A leader of 0.7.0 reports no hindrance. */
+    private boolean mustKeepLeading(DrainedController leader) throws CallException {
+        return !leader.getHindrance().isEmpty() || NodeCommand.Change.voters(controllers) < 2;
+    }
+
+    /** Replicas that are drained or down are awaited unless the leader has objected, and was overridden. */
     private List<GroupName> groupsThatKeepTheirMaster(DrainReply reply) throws CallException {
+        Replicas selected = Replicas.of(reply);
+        boolean overridden = reply.getStop().getVerdict().equals("NO");
         return Groups.all(controllers, "").stream()
-                .filter(Replicas.of(reply)::mustKeepMaster)
+                .filter(overridden ? selected::leaveNoSuccessor : selected::mustKeepMaster)
                 .map(GroupStatus::getGroup)
                 .toList();
     }

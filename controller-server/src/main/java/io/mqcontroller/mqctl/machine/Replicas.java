@@ -76,6 +76,12 @@ public record Replicas(Set<Id> ids) {
         return othersIn(group).stream().allMatch(GroupCheck::isReadOnlySlave);
     }
 
+    /** Whether each of the group's other replicas is drained, down or read-only. */
+    boolean leaveNoSuccessor(GroupStatus group) {
+        return othersIn(group).stream()
+                .allMatch(other -> other.getDrained() || !other.getAlive() || GroupCheck.isReadOnlySlave(other));
+    }
+
     /** Returns which replica is not proven to have started within the given time. */
     public Optional<String> whyNotRestarted(List<GroupStatus> groups, long withinMs) {
         return groups.stream()

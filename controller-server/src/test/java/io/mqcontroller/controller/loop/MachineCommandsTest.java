@@ -51,6 +51,15 @@ class MachineCommandsTest {
     }
 
     @Test
+    void allowedDowntimeDoesNotWaitForRolesThatHaveNowhereToGo() {
+        site.group("g", 2, 1, 2, 3);
+        String drain = "drain --wait 1ms --allow-downtime --machine ";
+        ctl.expect(0, drain + "10.1.0.3");
+        ctl.expect(0, drain + "10.1.0.2");
+        ctl.expect(0, drain + "10.1.0.1", "is still master", "n0 is still the leader", "lose their majority");
+    }
+
+    @Test
     void aParallelRollTakesOneMachineOfEachOfTwentyGroups(@TempDir Path directory) {
         for (int i = 0; i < 20; i++) {
             site.group("g" + i, 2, 3 * i + 1, 3 * i + 2, 3 * i + 3);

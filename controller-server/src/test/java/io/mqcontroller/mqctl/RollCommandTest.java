@@ -150,6 +150,35 @@ class RollCommandTest {
     }
 
     @Test
+    void allowedDowntimeDoesNotCoverMachinesThatConflictLater() {
+        leader.addGroup("broker-b", "h4", "h5", "h6");
+        beforeRequest = _ -> {
+            if (leader.requests.size() == 2) {
+                leader.alsoSelected.getStopBuilder().addObstaclesBuilder().setText("the quorum would be lost");
+            }
+        };
+        roll(1, "-", "--yes --parallel 2 --allow-downtime --wait 1ms", "stopped at h2, h5", "the quorum would be lost");
+        assertFalse(ctl.errors().contains("accepts this"), ctl.errors());
+    }
+
+    @Test
+    void aMachineThatNeedsDowntimeIsAStepOfItsOwn() {
+        leader.addGroup("pair", "h1", "h0");
+        roll(0, "-", "--yes --parallel 2 --allow-downtime", "restart h0 now");
+    }
+
+    @Test
+    void aResumedRollDoesNotOverlookPendingRestartsThatANewLeaderHasNotHeardOf() throws IOException {
+        Files.writeString(folder.resolve("progress"), "h2=done");
+        group.getReplicasBuilder(2).setSilentMs(-1);
+        roll(
+                1,
+                "-",
+                "--yes --pending-restart --resume --wait 1ms --state " + folder.resolve("progress"),
+                "broker 3 of C/broker-a has not reported the newest settings");
+    }
+
+    @Test
     void aDrainThatAnotherOneHasOvertakenLeavesNothingToResume() {
         beforeRequest = request -> {
             if (request.hasDrain()) {

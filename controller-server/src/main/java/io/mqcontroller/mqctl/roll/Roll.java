@@ -43,6 +43,9 @@ final class Roll {
     private final RollPlan<RollTarget> plan;
     private final int total;
 
+    /** Whether the step began against the leader's objection. No other target may join it then. */
+    private boolean overridden;
+
     /** @param all includes the targets that are done */
     Roll(Session session, Controllers controllers, RollProgress progress, List<RollTarget> all, Options options) {
         this.session = session;
@@ -105,13 +108,14 @@ final class Roll {
     private Optional<String> admit(StaleRoutes routes) throws CallException {
         if (plan.step().isEmpty()) {
             plan.retry();
+            overridden = false;
             Optional<String> trouble = plan.candidate().orElseThrow().checkOthers(Replicas.NONE);
             if (trouble.isPresent()) {
                 return trouble;
             }
         }
         List<String> objections = new ArrayList<>();
-        for (Optional<RollTarget> next = plan.candidate(); next.isPresent(); next = plan.candidate()) {
+        for (Optional<RollTarget> next = plan.candidate(); next.isPresent() && !overridden; next = plan.candidate()) {
             Optional<String> objection = tryDrain(next.get(), routes);
             objection.ifPresentOrElse(_ -> plan.rejected(), plan::accepted);
             objection.ifPresent(objections::add);
@@ -140,6 +144,7 @@ final class Roll {
         DrainReply reply = target.drain(override);
         if (!reply.getRejected()) {
             routes.observe(reply);
+            overridden = reply.getStop().getObstaclesCount() > 0;
         } else if (!isAnyDrained(reply)) {
             // Another drain came between the two requests. A target that is drained, because a reply was lost, joins
             // the step.
@@ -181,10 +186,13 @@ final class Roll {
     }
 
     private Optional<String> checkDrained(RollTarget target, StaleRoutes routes) throws CallException {
-        DrainReply reply = routes.observe(target.drain(options.allowDowntime()));
+        // After a failure elsewhere, the targets of a step may need each other.
+        boolean alone = plan.step().size() == 1;
+        DrainReply reply = routes.observe(target.drain(alone && options.allowDowntime()));
         if (reply.getRejected()) {
             if (!target.overrides(reply)) {
-                return Optional.of(objection(target, reply));
+                return Optional.of(
+                        alone ? objection(target, reply) : StopText.mayNotStop(target.name(), reply.getStop()));
             }
             reply = routes.observe(target.drain(true));
         }

@@ -160,7 +160,7 @@ public final class RollCommand extends SessionCommand {
     private List<RollTarget> plan(
             Controllers controllers, ClusterStatus status, CommandTemplate template, RollProgress progress)
             throws CallException {
-        if (pendingRestart && progress.isEmpty()) {
+        if (pendingRestart) {
             await(() -> BrokerTarget.checkSettingsReported(controllers, this::selects));
         }
         List<String> unknown = new ArrayList<>(machines);

@@ -117,7 +117,8 @@ public final class DrainRequests {
     }
 
     public void request(Drain request, Consumer<Reply<DrainReply>> answer) {
-        Servers servers = servers(true);
+        // Only the drain of a whole machine selects name servers.
+        Servers servers = servers(request.target() instanceof Drain.WholeMachine);
         Selected selected = select(request.target(), servers);
         if (selected.groups().isEmpty() && selected.servers().certainly().isEmpty()) {
             observer.onRefused("drain", Refusal.UNKNOWN_REPLICA);

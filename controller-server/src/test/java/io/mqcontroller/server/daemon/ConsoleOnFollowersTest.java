@@ -188,7 +188,8 @@ class ConsoleOnFollowersTest {
 
         assertEquals(
                 "200 DRAINED",
-                alice.post("drain", "{" + group + ",'replica':2}").outcome());
+                alice.post("drain", "{" + group + ",'replica':2,'allowDowntime':true}")
+                        .outcome());
         assertEquals(
                 "409 SWITCHOVER_DRAINED",
                 alice.post("switch-over", "{" + group + ",'replica':2}").outcome());

@@ -1,10 +1,9 @@
 package io.mqcontroller.mqctl.security;
 
-import io.mqcontroller.shared.config.ConfigFile;
+import io.mqcontroller.shared.config.FileText;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,18 +46,17 @@ record Machine(String host, Map<String, String> words) {
     /** It becomes the name of a directory. */
     private static final Pattern HOST = Pattern.compile("\\*|[A-Za-z0-9:][\\w.:-]{0,252}");
 
+    private static final Pattern QUOTED_OR_BLANK = Pattern.compile("(\"(?:[^\"\\\\]|\\\\.)*+\")|[\\p{Z}\\p{Cf}]");
+    private static final Pattern OTHER_QUOTE = Pattern.compile("['\\p{Pi}\\p{Pf}].*");
+
     private static final Pattern WORD = Pattern.compile(
             "\\G\\s++(?:#.*|(?<key>[^\\s=\"]++)(?:=(?:\"(?<quoted>(?:[^\"\\\\]|\\\\[\"\\\\])*+)\"|(?<plain>[^\\s\"]*+)))?)(?!\\S)");
 
     static List<Machine> readAll(Path file) throws CallException {
         List<String> lines;
         try {
-            lines = new String(ConfigFile.bytesOf(file), StandardCharsets.UTF_8)
-                    .replace("\uFEFF", "")
-                    .lines()
-                    .map(String::strip)
-                    .toList();
-        } catch (IOException | IllegalArgumentException e) {
+            lines = FileText.read(file).lines().map(Machine::withPlainSpaces).toList();
+        } catch (IOException e) {
             throw new CallException(ExitCode.USAGE, "cannot read " + file + ": " + e);
         }
         Map<String, Map<String, String>> byHost = new LinkedHashMap<>();
@@ -79,6 +77,14 @@ record Machine(String host, Map<String, String> words) {
             machines.add(new Machine(host, Map.copyOf(words)));
         });
         return machines;
+    }
+
+    /** Text from a web page or a Chinese keyboard has spaces that would otherwise become part of a group's name. */
+    private static String withPlainSpaces(String line) {
+        return QUOTED_OR_BLANK
+                .matcher(line)
+                .replaceAll(match -> match.group(1) == null ? " " : "$1")
+                .strip();
     }
 
     /** A value may be a secret, so no message repeats one. */
@@ -119,7 +125,21 @@ record Machine(String host, Map<String, String> words) {
         if (value != null && value.chars().anyMatch(letter -> Character.isISOControl(letter) || letter == '\uFFFD')) {
             throw new IllegalArgumentException(key + " has a control character, or is not UTF-8");
         }
+        if (value != null && quoted == null) {
+            checkUnquoted(key, value);
+        }
         return value == null ? "yes" : value;
+    }
+
+    /** RocketMQ accepts any name, so these slips would create a group. */
+    private static void checkUnquoted(String key, String value) {
+        if (OTHER_QUOTE.matcher(value).matches()) {
+            throw new IllegalArgumentException(key + " has single or curly quotes; write key=\"value\"");
+        }
+        if (key.matches("broker2?") && value.matches(".*[,;#，；].*")) {
+            throw new IllegalArgumentException(
+                    key + " takes one group; name a second with broker2, and put a space before a comment");
+        }
     }
 
     Optional<String> find(String key) {

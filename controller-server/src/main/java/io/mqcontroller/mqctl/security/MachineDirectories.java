@@ -153,7 +153,7 @@ final class MachineDirectories {
         contents.files.put(
                 "files/" + service.holder() + "/" + SecurityUpdateCommand.USERS,
                 machine.find("operators")
-                        .map(names -> revokeOthers(users, List.of(names.split(","))))
+                        .map(names -> revokeOthers(users, List.of(names.strip().split("\\s*[,，]\\s*"))))
                         .orElse(users));
         for (String name : List.of("mqcontroller-backup.service", "mqcontroller-backup.timer")) {
             contents.files.put("units/" + name, unit(name));

@@ -11,6 +11,7 @@ import io.mqcontroller.controller.config.ControllerConfig;
 import io.mqcontroller.mqctl.MqctlRun;
 import io.mqcontroller.shared.config.ConfigFile;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code mqctl security init} and {@code update} with {@code --machines}. */
 @NullMarked
@@ -149,6 +151,19 @@ class MachineDirectoriesTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+    void theListIsReadAsPeopleSaveIt(String charset) throws IOException {
+        succeed("init", PEERS, THREE, "--operator=admin", "--operator=bob");
+        String saved = "\uFEFF# 机房\r\n10.0.0.1\tzone=a\tnamesrv broker=orders\u00A0\r\n\r\n"
+                + "10.0.0.2\u3000zone=b broker=orders\u3000namesrv\r\n"
+                + "* operators=\"admin, bob\"\r\n10.0.0.3 zone=c namesrv broker=orders\u200B";
+
+        MqctlRun update = run("update", PEERS, saved.getBytes(charset));
+
+        assertTrue(update.text().contains("is up to date"), update.text());
+    }
+
+    @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             quoteCharacter = '`',
@@ -159,6 +174,10 @@ class MachineDirectoriesTest {
                 "10.0.0.4 broker | broker needs a value",
                 "* broker-java-opts=-Xms1g -Xmx1g | has no quotes",
                 "* broker-java-opts=\"-Xms1g | a quote is misplaced",
+                "* broker-java-opts='-Xmx1g' | single or curly quotes",
+                "10.0.0.4 broker=“a” | single or curly quotes",
+                "10.0.0.4 broker=a,b | takes one group",
+                "10.0.0.4 broker=a#rack | takes one group",
                 "10.0.0.4 zone=a | it runs nothing",
                 "10.0.0.4 broker=a zone=a;b | a zone has",
                 "10.0.0.1 broker2=orders | would both use the certificate",
@@ -208,6 +227,10 @@ class MachineDirectoriesTest {
     }
 
     private MqctlRun run(String command, String peers, String machines, String... options) throws IOException {
+        return run(command, peers, machines.getBytes(StandardCharsets.UTF_8), options);
+    }
+
+    private MqctlRun run(String command, String peers, byte[] machines, String... options) throws IOException {
         List<String> arguments = new ArrayList<>(List.of(
                 "security",
                 command,
@@ -215,7 +238,7 @@ class MachineDirectoriesTest {
                         + Files.writeString(
                                 home.resolve("controller.conf"),
                                 "controllerDLegerGroup=group1\ncontrollerDLegerPeers=" + peers + "\n"),
-                "--machines=" + Files.writeString(home.resolve("machines"), machines),
+                "--machines=" + Files.write(home.resolve("machines"), machines),
                 "--broker=../conf/broker-safe.conf",
                 "--out=" + secured));
         arguments.addAll(List.of(options));

@@ -12,7 +12,7 @@ Usage: install [OPTION...] [ARCHIVE...]
 Installs this machine, and starts its stopped services. A running service gets new certificates and users immediately, and keeps
 its other files until you give --restart. ARCHIVE is a release of mqcontroller or RocketMQ; by default the installed ones stay.
   --dry-run           run the checks and list the changes, but change nothing
-  --only SERVICE      leave the other services alone; repeatable. "software" selects none
+  --only SERVICE      leave the other services alone; repeatable. "brokers" selects all brokers, and "software" no service
   --no-start          neither start nor enable a service
   --restart           restart the services; drain the machine first
   --restart-idle      restart an outdated service if it listens on no port
@@ -46,9 +46,10 @@ declare -A release=() unpacked=()
 say() { printf '%s\n' "$@" >&2; }
 fail() { say "install: $2" && exit "$1"; }
 problem() { problems+="- $*"$'\n'; }
-act() { [[ $dry_run ]] || "$@" >&2; }
+# A program may leave a child behind, which must not inherit the lock.
+act() { [[ $dry_run ]] || "$@" >&2 9>&-; }
 digest() { cat "$@" | grep -aEv "$live_lines" | sha256sum | cut -c-64; }
-is_selected() { [[ ! $only || $only == *" $1 "* ]]; }
+is_selected() { [[ ! $only || $only == *" $1 "* || ($1 == mqbroker* && $only == *" brokers "*) ]]; }
 listeners() { ss -Hltnp "$@"; }
 
 stop_at_problems() {
@@ -382,6 +383,25 @@ put_drop_in() {
     fi
 }
 
+warn_of_lost_revocations() {
+    local lost
+    lost=$(grep -s '^#!revoked' "$etc/$holder/users" | grep -vxFf "$here/files/$holder/users") || return 0
+    say "This run lifts these revocations in $etc/$holder/users:" "$lost" \
+        "If they should stay, add them in the workstation's secured/$holder/users, update the directories, and install again."
+}
+
+# The files of a service that the script takes over may have settings that exist nowhere else.
+keep_manual_files() {
+    local name
+    [[ ! -e $units/$unit.service.d/$drop_in && ! -e $units/$unit.service.d/ansible.conf ]] || return 0
+    for name in "$conf" "${unit#mq}.env"; do
+        [[ -f $etc/$name && -f $here/files/$name && ! -e $etc/$name.previous ]] || continue
+        [[ $(digest "$etc/$name") != "$(digest "$here/files/$name")" ]] || continue
+        put "$etc/$name" "$etc/$name.previous" 600 root:root
+        say "The script replaces your $etc/$name, and keeps it as $name.previous. Add settings that you still need to the list of machines."
+    done
+}
+
 # These take effect without a restart.
 put_live_files() {
     local file
@@ -392,6 +412,7 @@ put_live_files() {
         act useradd --system --gid "$user" --no-create-home --shell /usr/sbin/nologin "$user"
     fi
     own "$etc/$holder" 700 "$user"
+    [[ $unit != mqcontroller ]] || warn_of_lost_revocations
     for file in "$here/files/$holder"/{*.pem,user[s]}; do put "$file" "$etc/$holder/${file##*/}" 600 "$user:$user"; done
     if [[ $unit == mqcontroller ]]; then
         for file in "$here"/units/mqcontroller-backup.*; do put "$file" "$units/${file##*/}" 644 root:root; done
@@ -402,6 +423,7 @@ put_live_files() {
 
 put_other_files() {
     local directory
+    keep_manual_files
     for directory in "${directories[@]}"; do own "$directory" 755 "$user"; done
     put "$here/files/$holder/tls.properties" "$etc/$holder/tls.properties" 600 "$user:$user"
     [[ $unit == mqcontroller ]] || put "$here/files/${unit#mq}.env" "$etc/${unit#mq}.env" 640 "root:$user"
@@ -506,7 +528,7 @@ read_arguments() {
 read_option() {
     case $1 in
         --only)
-            [[ " software ${services[*]:-} " == *" $2 "* ]] || fail 2 "this machine has no service $2; it has: ${services[*]:-none}"
+            [[ " software brokers ${services[*]:-} " == *" $2 "* ]] || fail 2 "this machine has no service $2; it has: ${services[*]:-none}"
             only+=" $2 "
             ;;
         --wait)

@@ -136,6 +136,9 @@ class InstallScriptIT {
         assertEquals(before, run(others));
         assertEquals("", changes("--only mqbroker2"));
         run("grep maxMessageSize /etc/mqcontroller/broker2.conf");
+        assertEquals(
+                "restart mqbroker\nrestart mqbroker2",
+                changes("--restart --only brokers").replaceAll("write .*\n", ""));
         changes("--restart");
         assertNotEquals(before, run(others));
         assertEquals("", changes(""));

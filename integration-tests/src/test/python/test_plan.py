@@ -84,7 +84,8 @@ class PlanTest(PlaybookCase):
             return {'services': {'controller': {'settings': {'controllerDLegerSelfId': 'n1', **settings}}}}
 
         joined = found(controllerInitialClusterState='existing')
-        for variables, founds in (({}, False), ({'found': found()}, True), ({'found': joined}, False), ({'found': joined, 'restore': 'f'}, True)):
+        for variables, founds in (({}, False), ({'found': found()}, True), ({'found': joined}, False),
+                                  ({'found': joined, 'restore': 'f'}, True)):
             self.assertEqual(founds, 'controller.controllerInitialClusterState' in words(self.inventory(**variables)))
 
     def test_no_broker_goes_straight_between_off_and_enforcing(self):

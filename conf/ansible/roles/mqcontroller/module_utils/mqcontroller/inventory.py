@@ -44,7 +44,7 @@ class Machine:
             if 'broker' in self.services and self.second_group:
                 self.services[SECOND_BROKER] = Service(self, 'broker', second=True)
         except ValueError as error:
-            raise Failure(f'mqcontroller_wait_minutes, mqcontroller_parallel and the ports in the settings must be numbers: {error}') from error
+            raise Failure(f'mqcontroller_wait_minutes, mqcontroller_parallel and the settings\' ports must be numbers: {error}') from error
 
     def services_of(self, kind: str) -> 'list[Service]':
         return [service for service in self.services.values() if service.kind == kind]

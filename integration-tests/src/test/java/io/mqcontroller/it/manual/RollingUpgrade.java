@@ -120,8 +120,6 @@ final class RollingUpgrade {
     void restartBrokers() {
         Procedure steps = manual.open("operations.md#restart-all-brokers");
         steps.next("roll").run();
-        site.run(
-                WORKSTATION, "install /dev/stdin upgrade-broker << 'END'\n#!/bin/sh\nssh $1 $1/install --restart\nEND");
-        steps.next("--parallel").with(Reboot.SETTLE).run();
+        steps.with("ARCHIVE", ARCHIVE).next("--parallel").with(Reboot.SETTLE).run();
     }
 }

@@ -33,7 +33,7 @@ final class Reboot {
         site.run(WORKSTATION, "mqctl node transfer " + Installation.controllerId(first));
         for (String machine : masterFirst) {
             Procedure steps = manual.open(LINK).with("HOST", machine);
-            steps.next("machines").shows("^" + machine + " .* yes *$");
+            steps.next("machines").until("^" + machine + " .* yes *$");
             steps.next("drain").with(SETTLE).shows("may stop now");
             assertNotEquals(machine, machines.leader());
             assertNotEquals(machine, replicas.master());
@@ -72,6 +72,6 @@ final class Reboot {
         site.run(
                 WORKSTATION,
                 steps.next("drain").text() + " || echo exit code $?",
-                "(?s)(?=.*may not stop)(?=.*quorum)(?=.*" + Site.GROUP + ".*write).*exit code 4");
+                "(?s)(?=.*may not stop)(?=.*lose their majority)(?=.*" + Site.GROUP + " would not accept writes).*exit code 4");
     }
 }

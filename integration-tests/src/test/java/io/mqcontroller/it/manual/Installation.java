@@ -82,6 +82,8 @@ public final class Installation {
     }
 
     void listSettings(Map<String, String> brokerKeys) {
+        // Without their default heap of 4 GB, the brokers get the small one of the site.
+        list("* broker-java-opts=\"\"");
         ControllerCluster.LONG_TIMEOUTS.forEach((key, value) -> list("* controller." + key + "=" + value));
         brokerKeys.forEach((key, value) -> list("* broker." + key + "=" + value));
     }

@@ -72,6 +72,7 @@ final class Reboot {
         site.run(
                 WORKSTATION,
                 steps.next("drain").text() + " || echo exit code $?",
-                "(?s)(?=.*may not stop)(?=.*lose their majority)(?=.*" + Site.GROUP + " would not accept writes).*exit code 4");
+                "(?s)(?=.*may not stop)(?=.*lose their majority)(?=.*" + Site.GROUP
+                        + " would not accept writes).*exit code 4");
     }
 }

@@ -5,6 +5,8 @@ import io.mqcontroller.it.manual.MachineStages;
 import io.mqcontroller.it.manual.Manual;
 import io.mqcontroller.it.manual.NamespaceSite;
 import io.mqcontroller.it.manual.SiteApplication;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -25,8 +27,11 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MachinesIT {
     private final NamespaceSite site = new NamespaceSite();
-    private final SiteApplication application =
-            new SiteApplication(site, ReferenceApplication.RECOMMENDED_SETTINGS.toArray(String[]::new));
+    private final SiteApplication application = new SiteApplication(
+            site,
+            Stream.of(ReferenceApplication.RECOMMENDED_SETTINGS, ReferenceApplication.HALF_RATE)
+                    .flatMap(List::stream)
+                    .toArray(String[]::new));
     private final MachineStages stages = new MachineStages(new Manual(site), application);
 
     @BeforeAll

@@ -11,6 +11,7 @@ import io.mqcontroller.proto.controller.SettingsReport;
 import io.mqcontroller.shared.broker.MessageBounds;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -75,7 +76,7 @@ public final class CentralSettingsFollower implements SettingsHandler {
 
     /** Applies before it stores, because a full disk is the usual reason to shorten the retention. */
     void catchUp() throws IOException {
-        CentralSettings wanted = newest.get();
+        CentralSettings wanted = Objects.requireNonNull(newest.get());
         if (!wanted.equals(configuration.outcome().overlay().central())) {
             configuration.follow(wanted);
         }

@@ -40,8 +40,8 @@ class UnusableValuesTest {
             controllerAddr | <host>:9877 | placeholder <host>
             """)
     void theErrorNamesTheKeyTheFileAndTheRemedy(String key, String value, String remedy) {
-        String error = assertThrows(IllegalArgumentException.class, () -> read(key + " = " + value))
-                .getMessage();
+        String error = String.valueOf(assertThrows(IllegalArgumentException.class, () -> read(key + " = " + value))
+                .getMessage());
 
         assertTrue(
                 error.lines()
@@ -54,8 +54,9 @@ class UnusableValuesTest {
     void theOptionIsCheckedInPlaceOfTheFile() throws IOException {
         assertEquals("a:1", read("namesrvAddr = a,b", "-n", "a:1").broker().getNamesrvAddr());
 
-        String error = assertThrows(IllegalArgumentException.class, () -> read("namesrvAddr = a:1", "-n", "a"))
-                .getMessage();
+        String error =
+                String.valueOf(assertThrows(IllegalArgumentException.class, () -> read("namesrvAddr = a:1", "-n", "a"))
+                        .getMessage());
         assertTrue(error.endsWith("(from the option -n)"), error);
     }
 

@@ -85,7 +85,7 @@ final class Senders {
     }
 
     private Semaphore idleCallers(Kind kind) {
-        return idleCallers.computeIfAbsent(kind, unused -> new Semaphore(callersOf(kind)));
+        return idleCallers.computeIfAbsent(kind, _ -> new Semaphore(callersOf(kind)));
     }
 
     /** Returns when every send is reported. The producer keeps responding to transaction checks. */

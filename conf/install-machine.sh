@@ -475,7 +475,7 @@ install_service() {
     elif [[ $pid != 0 && ! $current ]]; then
         echo "outdated $unit"
         say "$unit keeps its previous files until a restart. Run \"mqctl drain --machine $(manifest machine address) --wait\"," \
-            "then here \"$0 --restart --only $unit\", and then \"mqctl undrain --machine $(manifest machine address)\"."
+            "then here \"$0 --restart --only $unit\", and then \"mqctl undrain --machine $(manifest machine address) --wait\"."
     fi
     [[ ! $no_start ]] || return 0
     [[ ! $action && ! $current ]] || awaited+=("$unit")

@@ -96,7 +96,7 @@ def machine_problems(inventory, state):
     for machine in inventory.machines:
         if machine.found.get('unreachable'):
             yield (f'{machine.name} is unreachable ({machine.found["msg"].strip()}). Start it. If it is lost, put its replacement in its'
-                   ' place in the inventory: see "Replace a lost machine" in docs/operations.md.')
+                   ' place in the inventory: see "Replace a machine with the playbook" in docs/operations.md.')
         elif machine.found.get('failed'):
             yield f'{machine.name} cannot be inspected ({machine.found["msg"].strip()}). Check its variables, its Python and sudo.'
         yield from (f'{machine.name}: {problem}' for problem in machine.found.get('problems', []))

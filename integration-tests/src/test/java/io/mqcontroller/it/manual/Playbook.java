@@ -83,7 +83,7 @@ public final class Playbook {
     }
 
     public void replaceThirdMachine(String spare) {
-        manual.open("operations.md#replace-a-lost-machine");
+        manual.open("operations.md#replace-a-machine-with-the-playbook");
         site.run(
                 WORKSTATION,
                 "sed -i 's/10.0.0.3:/%s:/; s/id: n2/id: n3, mqcontroller_replaces: n2, mqcontroller_replaces_broker: 10.0.0.3/' inventory.yml"

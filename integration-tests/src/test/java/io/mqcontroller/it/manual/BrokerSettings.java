@@ -43,11 +43,10 @@ final class BrokerSettings {
         });
         assertEffective(down, "96", "7");
         assertEffective(running.getLast(), "96", "(?!7$)\\d+");
-        site.run(WORKSTATION, "mqctl status", "settings are not effective on every replica");
         site.run(
                 WORKSTATION,
-                "mqctl config show --cluster DefaultCluster | grep -c 'needs a restart for " + STATIC + "'",
-                "^2$");
+                "mqctl status | grep -oP '[\\d.]+(?= \\(restart pending\\))' | sort | xargs",
+                "^" + running.stream().sorted().collect(Collectors.joining(" ")) + "$");
 
         assertRestartsOnly(running, down, steps.next("--pending-restart").with(Reboot.SETTLE));
         steps.next("config show").shows("(?s)^" + STATIC + " +7 [^\\n]* admin\\b.*Effective on 3 of 3");

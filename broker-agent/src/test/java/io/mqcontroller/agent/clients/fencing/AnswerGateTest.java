@@ -13,6 +13,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -134,9 +135,21 @@ class AnswerGateTest {
         AtomicInteger flushes = new AtomicInteger();
         channel.eventLoop().execute(() -> {
             channel.pipeline().addFirst(new ChannelOutboundHandlerAdapter() {
+                private boolean written;
+
+                @Override
+                public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
+                    written = true;
+                    ctx.write(message, promise);
+                }
+
                 @Override
                 public void flush(ChannelHandlerContext ctx) {
-                    flushes.incrementAndGet();
+                    // An empty flush of the first response may still be pending. It makes no system call.
+                    if (written) {
+                        flushes.incrementAndGet();
+                    }
+                    written = false;
                     ctx.flush();
                 }
             });

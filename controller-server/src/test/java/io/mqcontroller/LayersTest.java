@@ -11,8 +11,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.mqcontroller.shared.broker.ClientSettings;
 import io.mqcontroller.shared.broker.Measurements;
 import io.mqcontroller.shared.net.Addresses;
+import io.mqcontroller.shared.net.NameServerList;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
@@ -73,6 +75,8 @@ class LayersTest {
                         resideInAnyPackage("java..", "org.jspecify..", "org.pcollections..", PURE[0], PURE[1])
                                 .or(resideInAnyPackage("io.mqcontroller.proto.controller"))
                                 .or(equivalentTo(Addresses.class))
+                                .or(equivalentTo(NameServerList.class))
+                                .or(equivalentTo(ClientSettings.class))
                                 .or(equivalentTo(Measurements.class)))
                 .check(CLASSES);
     }
